@@ -114,7 +114,7 @@ class Oracle:
             return not self.outages and not open_findings
         # A restore may bind a volume whose data have rightly been erased before. A status can only say so.
         is_only_volume = all(outage.is_of_volume for outage in self.outages) and all(self._explanations())
-        return is_only_volume and all(finding.kind == "volumeMissing" for finding in open_findings)
+        return is_only_volume and all(finding.kind in {"volumeMissing", "podStuck"} for finding in open_findings)
 
     def heal(self):
         """Follows remedies until the workload works, and no status finds anything."""

@@ -15,14 +15,17 @@ extension SharedInformers {
 
     /// Runs the informers, and `pass` once their caches are filled and then at each tick, until it throws or the task
     /// is cancelled.
-    package func run(passingEvery interval: Duration, _ pass: () async throws -> Void) async throws {
+    /// - Parameter name: the name of the `Loop`.
+    package func run(_ name: String, passingEvery interval: Duration, _ pass: () async throws -> Void) async throws {
         try await withThrowingTaskGroup(of: Void.self) { group in
             group.addTask { try await self.run() }
-            await self.waitForSync()
-            while true {
-                try Task.checkCancellation()
-                try await pass()
-                try await CoalescingClock.system.tick(every: interval)
+            try await Loop.run(name, timeout: .seconds(300)) {
+                await self.waitForSync()
+                while true {
+                    try Task.checkCancellation()
+                    try await pass()
+                    try await CoalescingClock.system.tick(every: interval)
+                }
             }
         }
     }

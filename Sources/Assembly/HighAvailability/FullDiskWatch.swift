@@ -37,7 +37,7 @@ package struct FullDiskWatch: Sendable {
                 try await StoreMembership(self.options, logger: logger).withClient(of: others) { store in
                     while self.isFull {
                         await logger.attempt { try await self.withdraw(from: store) }
-                        try await clock.sleep(for: Self.interval)
+                        try await clock.tick(every: Self.interval)
                     }
                 }
                 logger.notice("the store's disk has room again")

@@ -48,7 +48,13 @@ package struct VirtualIPHolder {
                 try (isLeading ? DeputyTask.holdVirtualIP : .releaseVirtualIP).run()
                 logger.succeeded(to: "hold the virtual IP")
             } catch {
-                logger.failed(to: "hold the virtual IP", cause: error, level: .error, logAfter: .zero)
+                logger.failed(
+                    to: "hold the virtual IP",
+                    cause: error,
+                    level: .error,
+                    logAfter: .zero,
+                    holdsUpLoop: true
+                )
             }
         } while (try? await clock.tick(every: Self.interval)) != nil
         _ = try? DeputyTask.releaseVirtualIP.run()

@@ -16,7 +16,7 @@ extension ControlPlaneClients {
         let offline = self.process.role == .node ? OfflineStart(self.options, clock: self.clock) : nil
         try await self.process.board.wait(on: self.clock) { $0[.api].hasStarted || offline?.readyOptions != nil }
         try await withThrowingTaskGroup(of: Void.self) { group in
-            group.addPart("credentials") { try await self.followCredentials() }
+            group.addLoop("credentials") { try await self.followCredentials() }
             if self.process.role == .node {
                 group.addTask {
                     try await BackupScheduler.run(self.options, under: self.supervisor, logger: self.logger)
@@ -93,6 +93,6 @@ extension ControlPlaneClients {
             client: self.ownClient,
             logger: self.logger.of("manifests")
         )
-        try await keeper.run(clock: self.clock)
+        try await Loop.run("manifests", timeout: LoopTable.longTimeout) { try await keeper.run(clock: self.clock) }
     }
 }

@@ -21,7 +21,7 @@ extension ControlPlaneNode {
         }
         for object in objects { try object.watch(keeper) }
         let interval = self.options.endpoint == nil ? NodeContext.reconcileInterval : NodeContext.followInterval
-        try await informers.run(passingEvery: interval) { await self.keep(objects, with: keeper) }
+        try await informers.run("desired objects", passingEvery: interval) { await self.keep(objects, with: keeper) }
     }
 
     /// Makes the objects that are missing at the start, before the node needs them.
@@ -72,7 +72,7 @@ extension ControlPlaneNode {
         let informers = SharedInformers(self.ownClient, logger: logger)
         let nodes = try informers.informer(CoreV1.Node.self)
         var departures = MemberDepartures()
-        try await informers.run(passingEvery: NodeContext.followInterval) {
+        try await informers.run("membership", passingEvery: NodeContext.followInterval) {
             await logger.attempt {
                 for node in nodes.list() where self.isLeader && node.isLeaving {
                     try await self.ownClient.delete(CoreV1.Node.self, name: node.metadata.name)
@@ -104,7 +104,7 @@ extension ControlPlaneNode {
         let informers = SharedInformers(self.ownClient, logger: self.logger.of("shared-keys"))
         let published = try informers.informer(CoreV1.ConfigMap.self, named: KeyRotation.configMap)
         let key = CertificateKey(derivedFrom: self.identity.storeAuthority.privateKeyPEM)
-        try await informers.run(passingEvery: NodeContext.followInterval) {
+        try await informers.run("shared keys", passingEvery: NodeContext.followInterval) {
             guard let keys = published.get(KeyRotation.configMap).flatMap({ SharedKeys($0, sealedWith: key) }) else {
                 return
             }

@@ -114,17 +114,17 @@ extension ControlPlaneNode {
         let successors = SuccessorWatch(self.identity, member: member, logger: self.logger.of("store"))
         try await withThrowingTaskGroup(of: Void.self) { group in
             group.addPart("store") { try await Self.waitForEnd(of: member) }
-            group.addPart("quota watch") { try await member.reclaimSpace(clock: self.clock) }
-            group.addPart("directory watch") {
+            group.addLoop("quota watch") { try await member.reclaimSpace(clock: self.clock) }
+            group.addLoop("directory watch") {
                 // Open files outlive their directory, and would take writes that no start can find again.
                 while !record.isEmpty { try await self.clock.tick(every: NodeContext.reconcileInterval) }
                 throw StoreFault.missing
             }
             if self.options.isMultiNode {
                 let watch = FullDiskWatch(options: self.options, member: member)
-                group.addPart("disk watch") { try await watch.run(clock: self.clock, logger: self.logger.of("store")) }
-                group.addPart("damage watch") { try await self.rebuild.watch(member) }
-                group.addPart("successor watch") {
+                group.addLoop("disk watch") { try await watch.run(clock: self.clock, logger: self.logger.of("store")) }
+                group.addLoop("damage watch") { try await self.rebuild.watch(member) }
+                group.addLoop("successor watch") {
                     var watch = successors
                     try await watch.run(clock: self.clock, formerMembers: { self.store.formerMembers }) {
                         didLook.finish()

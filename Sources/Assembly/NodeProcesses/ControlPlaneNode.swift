@@ -158,8 +158,10 @@ final class ControlPlaneNode: Sendable {
         // An unstructured task outlives cancellation, which would otherwise remove the address too early.
         let holding = Task {
             let timeout = Duration.milliseconds(self.options.store.electionTimeoutMilliseconds)
-            await VirtualIPHolder.run(electionTimeout: timeout, clock: self.clock, logger: logger) {
-                await self.isConfirmedLeader
+            await Loop.run("virtual IP") {
+                await VirtualIPHolder.run(electionTimeout: timeout, clock: self.clock, logger: logger) {
+                    await self.isConfirmedLeader
+                }
             }
         }
         var failure: (any Error)?
@@ -196,6 +198,7 @@ final class ControlPlaneNode: Sendable {
         configuration.clock = self.clock
         configuration.runsControlLoops = true
         configuration.sharesStore = self.options.isMultiNode || self.options.externalStore != nil
+        configuration.loopHealth = { self.process.board.loops }
         configuration.componentHealth = { self.process.board.health(now: self.clock.steady()) }
         var kubelets = TLSClientConfiguration(trust: .authorities(pem: self.identity.authority.certificatePEM))
         kubelets.certificate = self.identity.certificate(.kubeletClient)

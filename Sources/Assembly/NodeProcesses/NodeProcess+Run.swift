@@ -25,6 +25,7 @@ extension NodeProcess {
     package func run(_ options: ClusterOptions, in jail: ProcessJail, log: LogRotation, clock: any WallClock)
         async throws
     {
+        let loops = LoopTable()
         try await ComponentRun.untilSignalled {
             try await withThrowingTaskGroup(of: Void.self) { group in
                 group.addPart("log rotation") { try await log.follow(clock: clock) }
@@ -36,11 +37,14 @@ extension NodeProcess {
                         try jail.check()
                     }
                 }
+                group.addPart("loop checks") { try await self.check(loops, clock: clock) }
                 group.addPart("cluster") {
                     do {
-                        try await self.runComponents(options) {
-                            FindingRecord(ClusterLayout(options), .start).write([])
-                            ProcessSupervisor.announceStart(of: self.role, on: self.board)
+                        try await LoopTable.$current.withValue(loops) {
+                            try await self.runComponents(options) {
+                                FindingRecord(ClusterLayout(options), .start).write([])
+                                ProcessSupervisor.announceStart(of: self.role, on: self.board)
+                            }
                         }
                     } catch  where !Task.isCancelled {
                         Self.record(refusal: error, options)
@@ -50,6 +54,30 @@ extension NodeProcess {
                 try await group.next()
             }
         }
+    }
+
+    /// Checks the process's loops, and publishes their health when it changes.
+    private func check(_ loops: LoopTable, clock: any WallClock) async throws {
+        var published: [LoopHealth] = []
+        while true {
+            let stalled = Self.stalledLoop
+            try await clock.tick(every: stalled == nil ? LoopTable.interval : .milliseconds(50))
+            let now = clock.now()
+            let report = if let stalled { loops.check(stalling: stalled, now: now) } else { loops.check(now: now) }
+            guard let report, report != published else { continue }
+            published = report
+            self.board[self.role].publish(loops: report)
+            ProcessSupervisor.wake()
+        }
+    }
+
+    /// A fail point for tests: in a debug build with MARTLET_FAIL_POINTS, the name of a loop that is to be held up.
+    private static var stalledLoop: String? {
+        #if DEBUG
+            CurrentProcess.environment("MARTLET_FAIL_POINTS").flatMap { _ in Files.line("/etc/martlet-stalled-loop") }
+        #else
+            nil
+        #endif
     }
 
     private func runComponents(

@@ -107,7 +107,7 @@ struct WorkerNode: Sendable {
         let servers = ObjectKey(namespace: "default", name: "kubernetes")
         let slices = try informers.informer(DiscoveryV1.EndpointSlice.self, named: servers)
         let configMaps = try informers.informer(CoreV1.ConfigMap.self, named: SharedConfiguration.key)
-        try await informers.run(passingEvery: NodeContext.followInterval) {
+        try await informers.run("control planes", passingEvery: NodeContext.followInterval) {
             await self.logger.attempt { try self.identity.repair() }
             await self.logger.attempt { try slices.get(servers).map(balancer.learn) }
             let published = configMaps.get(SharedConfiguration.key).map { SharedConfiguration(data: $0.data) }

@@ -60,7 +60,13 @@ struct AddressSpeaker {
             try await self.takePart()
             return .atOnce
         } catch {
-            self.context.agent.logger.failed(to: "use the node's link", cause: error, level: .error, logAfter: .zero)
+            self.context.agent.logger.failed(
+                to: "use the node's link",
+                cause: error,
+                level: .error,
+                logAfter: .zero,
+                holdsUpLoop: true
+            )
             return .afterPause(Self.retryDelay)
         }
     }

@@ -59,10 +59,14 @@ package struct BalancerAgent: Sendable {
         let context = try BalancerContext(agent: self, services: services, informers: informers)
         if services.source == .pool {
             var speaker = try AddressSpeaker(context)
-            try await services.loop.run(with: informers) { await speaker.pass() }
+            try await Loop.run("address speaker") {
+                try await services.loop.run(with: informers) { await speaker.pass() }
+            }
         } else {
             var reporter = PortReporter(context)
-            try await services.loop.run(with: informers) { await reporter.pass() }
+            try await Loop.run("port reporter") {
+                try await services.loop.run(with: informers) { await reporter.pass() }
+            }
         }
     }
 }

@@ -37,7 +37,7 @@ struct PortReporter {
             agent.logger.succeeded(to: "report the node's ports")
             if wanted.isEmpty { return .done }
         } catch {
-            agent.logger.failed(to: "report the node's ports", cause: error)
+            agent.logger.failed(to: "report the node's ports", cause: error, holdsUpLoop: true)
         }
         return .atTick(every: Self.interval)
     }

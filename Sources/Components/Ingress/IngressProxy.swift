@@ -106,7 +106,10 @@ package struct IngressProxy: Sendable {
                 if let host = self.metricsAddress { group.addTask { await self.serveMetrics(at: host) } }
                 let log = self.accessLogPath.map { AccessLog(pipe: self.process.logPipe, path: $0, clock: clock) }
                 if let log { group.addTask { await log.run(logger: self.logger) } }
-                try await self.serve(head, informers: slices, loop: loop, events: events, log: log)
+                // HAProxy gets a minute to answer while it computes.
+                try await Loop.run("HAProxy", timeout: .seconds(180)) {
+                    try await self.serve(head, informers: slices, loop: loop, events: events, log: log)
+                }
             }
         }
     }
@@ -136,7 +139,7 @@ package struct IngressProxy: Sendable {
                     published = (secret.metadata.resourceVersion, table)
                     self.logger.succeeded(to: "read the routing table")
                 } catch {
-                    self.logger.failed(to: "read the routing table", cause: error)
+                    self.logger.failed(to: "read the routing table", cause: error, holdsUpLoop: true)
                 }
             }
             do {
@@ -144,9 +147,11 @@ package struct IngressProxy: Sendable {
                     log?.setEnabled(table.settings?.logsAccess == true)
                     problems += try await self.apply(table, with: &driver, slices: slices, resolver: resolver)
                 }
+                Loop.removeObstacle(to: "configure HAProxy")
             } catch {
                 try Task.checkCancellation()
                 problems.append("\(error)")
+                Loop.addObstacle(to: "configure HAProxy") { "\(error)" }
             }
             if let reason = driver.replacement {
                 self.logger.warning("replaced haproxy", metadata: [LogKey.error: "\(reason)"])

@@ -121,12 +121,16 @@ final class KubeletSession: Sendable {
         try await withThrowingTaskGroup(of: Void.self) { group in
             group.addPart("pods") { await self.pods.run() }
             group.addPart("runtime watcher") { await RuntimeWatcher(context: self.context, pods: self.pods).run() }
-            group.addPart("log rotation") { await LogRotator(context: self.context).run() }
-            group.addPart("container collection") {
+            group.addLoop("log rotation", timeout: LoopTable.longTimeout) {
+                await LogRotator(context: self.context).run()
+            }
+            group.addLoop("container collection", timeout: LoopTable.longTimeout) {
                 await ContainerCollector(context: self.context, pods: self.pods).run()
             }
-            group.addPart("volume expansion") { await self.tools.expander.run(for: self.pods) }
-            group.addPart("volume unstaging") { await self.tools.unstageVolumes() }
+            group.addLoop("volume expansion", timeout: LoopTable.longTimeout) {
+                await self.tools.expander.run(for: self.pods)
+            }
+            group.addLoop("volume unstaging", timeout: LoopTable.longTimeout) { await self.tools.unstageVolumes() }
             if let cgroups = self.tools.cgroups {
                 let enforcer = NodeEnforcer(
                     configuration: self.context.configuration,
@@ -154,11 +158,13 @@ final class KubeletSession: Sendable {
                 )
                 // Static pods must be known before the orphan cleaner runs, or it would remove them.
                 await source.scan()
-                group.addPart("static pods") { await source.run() }
+                group.addLoop("static pods") { await source.run() }
             }
             if let cluster = self.cluster { try self.connect(cluster, port: port, in: &group) }
             if self.cluster == nil {
-                group.addPart("orphan cleaner") { await OrphanCleaner(tools: self.tools, pods: self.pods).run() }
+                group.addLoop("orphan cleaner", timeout: LoopTable.longTimeout) {
+                    await OrphanCleaner(tools: self.tools, pods: self.pods).run()
+                }
             }
             // `waitForAll` is not used, because it reports a failed part only after all others have ended too.
             for try await _ in group {}
@@ -179,7 +185,7 @@ final class KubeletSession: Sendable {
     /// Starts image garbage collection, eviction, the report of stuck pods and graceful node shutdown.
     private func guardNode(cgroups: CgroupLayout, in group: inout ThrowingTaskGroup<Void, any Error>) {
         let images = ImageCollector(context: self.context, pods: self.pods, pulls: self.tools.pulls)
-        group.addPart("image collection") { await images.run() }
+        group.addLoop("image collection", timeout: LoopTable.longTimeout) { await images.run() }
         let eviction = EvictionManager(
             context: self.context,
             cgroups: cgroups,
@@ -188,8 +194,8 @@ final class KubeletSession: Sendable {
             images: images,
             recorder: self.cluster?.recorder
         )
-        group.addPart("eviction") { await eviction.run() }
-        group.addPart("stuck pods") { await StuckPodReporter(context: self.context).run() }
+        group.addLoop("eviction", timeout: .seconds(300)) { await eviction.run() }
+        group.addLoop("stuck pods") { await StuckPodReporter(context: self.context).run() }
         for source in self.shutdownSources {
             group.addPart("shutdown manager") {
                 await ShutdownManager(
@@ -231,7 +237,7 @@ final class KubeletSession: Sendable {
             }
         }
         guard let cpus = resources.cpus else { return }
-        group.addPart("CPU reconciler") {
+        group.addLoop("CPU reconciler") {
             await CPUReconciler(context: self.context, pods: self.pods, cpus: cpus).run()
         }
     }
@@ -283,24 +289,24 @@ final class KubeletSession: Sendable {
             group.addPart("DRA drivers") { await self.followDrivers(of: claims, cluster.client) }
         }
         group.addPart("event recorder") { await cluster.recorder.run() }
-        group.addPart("reference watcher") {
+        group.addLoop("reference watcher") {
             await cluster.references.run { self.pods.referencesChanged(uids: $0) }
         }
-        group.addPart("clock watcher") {
+        group.addLoop("clock watcher") {
             await self.context.clockWatcher.run {
                 self.pods.referencesChanged(uids: Set(self.pods.pods.map(\.metadata.uid)))
             }
         }
         group.addPart("node status and lease") {
-            await reporter.register()
+            await Loop.run("node status") { await reporter.register() }
             await withDiscardingTaskGroup { group in
-                group.addTask { await reporter.run() }
+                group.addTask { await Loop.run("node status") { await reporter.run() } }
                 // High priority runs it on separate threads, so that a busy kubelet is not taken for a dead node.
-                group.addTask(priority: .high) { await lease.run() }
+                group.addTask(priority: .high) { await Loop.run("node lease") { await lease.run() } }
             }
         }
         group.addPart("informers") { try await cluster.informers.run() }
-        group.addPart("orphan cleaner") {
+        group.addLoop("orphan cleaner", timeout: LoopTable.longTimeout) {
             await cluster.informers.waitForSync()
             await OrphanCleaner(tools: self.tools, pods: self.pods).run()
         }

@@ -102,7 +102,7 @@ package final class ServiceProxy: Sendable {
                     try await self.reporter.run(node: node, client: client, clock: self.clock, logger: self.logger)
                 }
             }
-            group.addPart("rule sync") {
+            group.addLoop("rule sync") {
                 await informers.waitForSync()
                 try await self.keep(sources, nft: nft, servers: servers)
             }
@@ -217,6 +217,7 @@ package final class ServiceProxy: Sendable {
                 if didSync { try await self.clock.sleep(for: min(self.clock.steady() - start, Self.pauseMax)) }
                 try self.check(&kept)
                 self.logger.succeeded(to: "sync nftables rules")
+                Loop.advance()
                 backoff.reset()
                 if kept.kernel.isKnown, kept.maps != nil {
                     let interval = kept.waker == nil ? Self.checkInterval : ServiceWaker.interval
@@ -224,7 +225,13 @@ package final class ServiceProxy: Sendable {
                 }
             } catch {
                 try Task.checkCancellation()
-                self.logger.failed(to: "sync nftables rules", cause: error, level: .error, logAfter: .zero)
+                self.logger.failed(
+                    to: "sync nftables rules",
+                    cause: error,
+                    level: .error,
+                    logAfter: .zero,
+                    holdsUpLoop: true
+                )
                 self.queue { $0.status.failures += 1 }
                 if kept.waker != nil { self.reporter.set(nil) }
                 try await self.clock.sleep(for: backoff.next())

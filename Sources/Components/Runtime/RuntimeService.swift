@@ -57,8 +57,10 @@ package final class RuntimeService: Sendable {
         try await withThrowingTaskGroup(of: Void.self) { group in
             group.addPart("streaming server") { try await streaming.run() }
             group.addPart("CRI server") { try await server.run() }
-            group.addPart("record writer") { try await self.engine.recovery.keepRecords() }
-            group.addPart("network repair") { await self.engine.networks.keepAttached() }
+            group.addLoop("record writer") { try await self.engine.recovery.keepRecords() }
+            group.addLoop("network repair", timeout: LoopTable.longTimeout) {
+                await self.engine.networks.keepAttached()
+            }
             group.addPart("file cleanup") { await self.engine.recovery.keepClean() }
             if let events { group.addPart("event server") { try await events.run() } }
             try await group.next()

@@ -108,7 +108,7 @@ package final class Scheduler: Sendable {
         try await withThrowingTaskGroup(of: Void.self) { group in
             group.addPart("informers") { try await self.informers.run() }
             for recorder in self.recorders.values { group.addPart("event recorder") { await recorder.run() } }
-            group.addPart("scheduling") {
+            group.addLoop("scheduling") {
                 let extenders = self.configuration.settings.extenders
                 let logger = self.configuration.logger
                 try await Extenders.with(extenders, logger: logger) { await self.schedule(with: $0) }
@@ -271,6 +271,7 @@ package final class Scheduler: Sendable {
                 case .wait(let until): await self.wakeup.wait(atMost: until - now, on: self.configuration.clock)
                 case .idle: await self.wakeup.wait()
                 case let step:
+                    Loop.advance()
                     self.runningSteps.add(1, ordering: .relaxed)
                     group.addTask {
                         await self.carryOut(step, extenders)

@@ -23,15 +23,19 @@ extension Logger {
     /// - Parameters:
     ///   - object: the name of the thing that was worked on, if the activity has several.
     ///   - logAfter: the time for which attempts may fail without a line, as they do while a node starts or stops.
+    ///   - holdsUpLoop: true if the caller's `Loop` makes no progress until the activity succeeds. One tenant's object
+    ///     must not be able to cause such a failure.
     package func failed(
         to activity: StaticString,
         _ object: String = "",
         cause: Any,
         level: Level = .warning,
-        logAfter: Duration = .seconds(3)
+        logAfter: Duration = .seconds(3),
+        holdsUpLoop: Bool = false
     ) {
         guard !Task.isCancelled, !(cause is CancellationError) else { return }
         let cause = "\(cause)"
+        if holdsUpLoop { Loop.addObstacle(to: activity) { "failed to \(activity): \(cause)" } }
         var fields: Metadata = [LogKey.error: .string(cause)]
         if !object.isEmpty { fields["object"] = .string(object) }
         guard let report = self.sink.fail(object, in: self.topic(activity), cause: cause, logAfter: logAfter)
@@ -53,6 +57,7 @@ extension Logger {
     }
 
     private func end(_ activity: StaticString, of object: () -> String, saying words: String?) {
+        Loop.removeObstacle(to: activity)
         guard let report = self.sink.end(object, in: self.topic(activity)), let words
         else { return }
         var fields = report.fields

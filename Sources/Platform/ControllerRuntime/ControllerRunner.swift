@@ -94,7 +94,9 @@ final class ControllerRunner<C: Controller>: Sendable {
     }
 
     /// Works until cancelled.
-    func run() async {
+    func run() async { await Loop.run(C.name) { await self.dispatch() } }
+
+    private func dispatch() async {
         await self.waitForSync()
         await withDiscardingTaskGroup { group in
             await self.loop.run {
@@ -103,7 +105,12 @@ final class ControllerRunner<C: Controller>: Sendable {
                 switch self.queue.withLock({ $0.next(now: now) }) {
                 case .key(let key):
                     if self.postpone(key, now: now) { return .atOnce }
-                    group.addTask { await self.work(on: key) }
+                    group.addTask {
+                        await Loop.run("\(C.name), at work on \(key)", timeout: LoopTable.longTimeout, isLasting: false)
+                        {
+                            await self.work(on: key)
+                        }
+                    }
                     return .atOnce
                 case .wait(let until):
                     return .within(min(until - now, Self.sleepMax))

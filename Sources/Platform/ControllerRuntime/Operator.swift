@@ -186,7 +186,7 @@ public struct Operator: Service {
         )
         let required = self.requiredTypes(of: [controller])
         let run: @Sendable () async -> Void = {
-            await runner.waitForSync()
+            await Loop.run(C.name) { await runner.waitForSync() }
             while informers.unserved(among: required) != nil, !Task.isCancelled {
                 try? await self.clock.sleep(for: .seconds(1))
             }

@@ -36,11 +36,11 @@ package struct ReconcileLoop: Sendable {
     package func run(_ pass: () async throws -> Next) async rethrows {
         while !Task.isCancelled {
             switch try await pass() {
-            case .atOnce: break
+            case .atOnce: Loop.advance()
             case .onChange: await self.wakeup.wait()
             case .within(let duration): await self.wakeup.wait(atMost: duration, on: self.clock)
             case .atTick(let interval): await self.wakeup.wait(orTickEvery: interval, on: self.clock)
-            case .afterPause(let duration): try? await self.clock.sleep(for: duration)
+            case .afterPause(let duration): try? await Loop.rest { try await self.clock.sleep(for: duration) }
             case .done: return
             }
             if self.gatheringTime > .zero { try? await self.clock.sleep(for: self.gatheringTime) }

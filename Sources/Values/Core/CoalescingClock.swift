@@ -29,6 +29,10 @@ package final class CoalescingClock: WallClock {
     package func sleep(for duration: Duration) async throws { try await self.base.sleep(for: duration) }
 
     package func tick(every interval: Duration) async throws {
+        try await Loop.rest { try await self.sleep(untilMultipleOf: interval) }
+    }
+
+    private func sleep(untilMultipleOf interval: Duration) async throws {
         let now = self.steady()
         let period = max(1, interval.nanoseconds)
         let moment = now + .nanoseconds(period - (now - self.origin).nanoseconds % period)

@@ -43,7 +43,9 @@ extension WallClock {
     }
 
     /// Sleeps for the whole interval.
-    public func tick(every interval: Duration) async throws { try await self.sleep(for: interval) }
+    public func tick(every interval: Duration) async throws {
+        try await Loop.rest { try await self.sleep(for: interval) }
+    }
 }
 
 /// The system's clock.

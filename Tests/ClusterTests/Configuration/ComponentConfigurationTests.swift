@@ -89,7 +89,7 @@ struct ComponentConfigurationTests {
             "addresses", "tls", "limits", "serviceAccountKey", "kubeletClient", "proxyAuthentication", "proxyIdentity",
             // The node's part in its cluster, and connections to other components.
             "takesBootstrapTokens", "runsControlLoops", "sharesStore", "shouldWithdraw", "componentHealth", "dashboard",
-            "ownObjectsInterval", "clock",
+            "loopHealth", "ownObjectsInterval", "clock",
         ]
         let unused = TLSServerConfiguration(certificate: RenewableCertificate(chainPEM: "", privateKeyPEM: ""))
         let servers = all.compactMap { options in

@@ -72,7 +72,7 @@ package struct ClusterCheck: Sendable {
         var trials = [Trial("status", "machine, components, nodes, certificates", findings: status.attention)]
         let losses = await self.largePackets(toPeersOf: status, causes: causes)
         if !losses.isEmpty { trials.append(Trial("MTU between nodes", findings: losses.map(\.finding))) }
-        if status.apiFailure == nil, status.nodes.contains(where: { $0.name == status.name && $0.isReady }) {
+        if status.apiFailure == nil, status.isReady {
             trials += await TrialPods(node: self.node, causes: causes, leavingOut: losses.map(\.node)).run {
                 await surroundings.value
             }

@@ -1,7 +1,17 @@
-/// The result of one thing that `martlet check` has tried.
+/// The result of one thing that `martlet check` or `martlet status` has tried.
 struct Trial: Codable, Sendable {
     /// The outcome. Only `failed` needs attention.
-    enum Outcome: String, Codable, Sendable { case passed, skipped, failed }
+    enum Outcome: String, Codable, Sendable {
+        case passed, skipped, failed
+
+        var symbol: String {
+            switch self {
+            case .passed: "✓"
+            case .skipped: "-"
+            case .failed: "✗"
+            }
+        }
+    }
 
     var name: String
     var outcome: Outcome
@@ -28,7 +38,7 @@ struct Trial: Codable, Sendable {
 
     var lines: [String] {
         guard self.outcome != .failed else { return self.findings.flatMap(\.lines) }
-        let row = [self.outcome == .passed ? "  ✓" : "  -", self.name, self.detail]
+        let row = ["  \(self.outcome.symbol)", self.name, self.detail]
         return [TextColumns(rows: [row, ["", String(repeating: " ", count: 28)]], gap: 1).lines[0]]
     }
 }

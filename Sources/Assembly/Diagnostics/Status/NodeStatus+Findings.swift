@@ -19,7 +19,26 @@ extension NodeStatus {
     func findings(including reported: [Finding] = []) -> [Finding] {
         self.host.findings + self.unheardFindings + self.clockFindings + self.certificateFindings + self.diskFindings
             + self.storeFindings + self.componentFindings + self.nodeFindings + reported + self.podFindings
-            + self.recordFindings
+            + self.loopFindings + (self.trials ?? []).flatMap(\.findings) + self.recordFindings
+    }
+
+    /// True if the API says that this node is ready.
+    var isReady: Bool { self.nodes.contains { $0.name == self.name && $0.isReady } }
+
+    /// One finding for the loops that wait for the same thing. Without the API, nearly all of them do.
+    private var loopFindings: [Finding] {
+        guard self.apiFailure == nil else { return [] }
+        let groups = Dictionary(grouping: (self.loops ?? []).filter(\.isStuck), by: \.obstacle).values
+        return groups.sorted { $0[0].name < $1[0].name }.map { loops in
+            let names = loops.map(\.name).abridged
+            let age = TextColumns.age(max(0, self.time &- (loops.compactMap(\.stuckSince).min() ?? self.time)))
+            return Finding(
+                .loopStuck,
+                "\(names) \(loops.count == 1 ? "has" : "have") made no progress for \(age)",
+                cause: loops[0].obstacle,
+                steps: [.wait("mend the other findings first, and see `martlet logs`; if it lasts, restart Martlet")]
+            )
+        }
     }
 
     private var diskFindings: [Finding] {

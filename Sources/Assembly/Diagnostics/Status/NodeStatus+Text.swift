@@ -65,8 +65,19 @@ extension NodeStatus {
             ("disks", self.host.disks.map { "\($0.freeBytes >> 20) MiB free at \($0.path)" }),
             ("firewall", [self.host.firewalls.joined(separator: ", ").nonEmpty ?? "none"]),
             ("HTTP proxy", [self.host.httpProxy ?? "none"]),
+            ("checked", TextColumns(rows: self.checkedRows).lines),
             ("pods", self.pods.map { $0.isEmpty ? ["none"] : TextColumns(rows: $0.map(Self.row)).lines } ?? []),
         ]
+    }
+
+    private var checkedRows: [[String]] {
+        let rows = (self.trials ?? []).map {
+            ["\($0.outcome.symbol) \($0.name)", $0.outcome == .failed ? "" : $0.detail]
+        }
+        guard let loops = self.loops else { return rows }
+        guard !loops.isEmpty else { return [["- loops", "none has reported yet"]] + rows }
+        let stuck = loops.count(where: \.isStuck)
+        return [stuck == 0 ? ["✓ loops", "none of \(loops.count) is stuck"] : ["✗ loops", ""]] + rows
     }
 
     private var sleepingLines: [String] {

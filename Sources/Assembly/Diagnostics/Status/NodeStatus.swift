@@ -87,6 +87,10 @@ struct NodeStatus: Codable, Sendable {
     var pods: [Pod]?
     /// Nil if the node is stopped.
     var stuckPods: [StuckPod]?
+    /// Nil if the node is stopped.
+    var loops: [LoopHealth]?
+    /// The things that were tried; nil unless the API serves and the node is ready.
+    var trials: [Trial]?
     /// The facts that the commands in remedies are made of.
     var remedies = Remedies()
     var attention: [Finding] = []

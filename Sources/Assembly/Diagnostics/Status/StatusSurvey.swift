@@ -75,6 +75,8 @@ package struct StatusSurvey: Sendable {
             status.stuckPods = StuckPodRecord(self.node.layout).read()
             status.publishedPorts = PublicationRecord.read(self.node.layout)?.entries
             await self.addAnswers(to: &status)
+            status.loops = LoopRecord(self.node.layout).loops
+            status.trials = await self.trials(after: status)
         } else {
             status.pods = self.pods(try? await self.node.inventory())
         }
@@ -89,8 +91,18 @@ package struct StatusSurvey: Sendable {
         let hasRemedy = await !obstacles.isEmpty
         let findings = status.findings(including: await ofComponents.compactMap(\.self).flatMap(\.self) + ofFiles)
         status.attention = refusals + findings.filter { $0.kind != .stopped || !hasRemedy } + reported + files
-        if status.attention.isEmpty, await ofComponents.contains(nil) { status.attention = [Self.unchecked] }
+        let isUnchecked = await ofComponents.contains(nil) || status.trials == nil
+        if status.attention.isEmpty, isUnchecked { status.attention = [Self.unchecked] }
         return status
+    }
+
+    /// - Returns: nil if the API or the node is not ready, since the trials would then only show the effects of that.
+    private func trials(after status: NodeStatus) async -> [Trial]? {
+        guard status.apiFailure == nil, status.isReady,
+            let client = try? KubernetesClient(self.node.clientConfiguration(), logger: self.node.logger)
+        else { return nil }
+        let trials = StatusTrials(options: self.options, client: client, startedAt: status.startedAt ?? 0)
+        return try? await client.shutdown { await trials.run() }
     }
 
     /// Returns the findings for which each component asks the API; nil for one that has had no answer.
@@ -104,8 +116,8 @@ package struct StatusSurvey: Sendable {
     private static var unchecked: Finding {
         Finding(
             .apiUnavailable,
-            "volumes and add-ons could not be checked",
-            cause: "the API has failed, or not answered within \(probeTimeLimit.components.seconds) s",
+            "the cluster could not be checked",
+            cause: "the API has failed, lacks this node, or took over \(probeTimeLimit.components.seconds) s",
             steps: [.wait("ask again; if this lasts, see `martlet logs` and the machine's load")]
         )
     }

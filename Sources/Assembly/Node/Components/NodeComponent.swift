@@ -48,6 +48,8 @@ package protocol NodeComponent: NodeBoundSection {
     func findings(_ options: ClusterOptions) -> [Finding]
     /// Returns further such findings, for which it needs the API.
     func findings(_ options: ClusterOptions, asking client: KubernetesClient) async throws -> [Finding]
+    /// Returns its servers that must accept connections at the node's address now, for `martlet status` to try.
+    func servers(_ options: ClusterOptions) -> [ServedPorts]
     /// Removes the parts of it that outlive a node's processes.
     func removeFromHost(_ options: ClusterOptions) async throws
 }
@@ -70,11 +72,15 @@ extension NodeComponent {
     package func configure(_ policies: inout PolicyCompiler, on node: NodeContext) {}
     package func findings(_ options: ClusterOptions) -> [Finding] { [] }
     package func findings(_ options: ClusterOptions, asking client: KubernetesClient) async throws -> [Finding] { [] }
+    package func servers(_ options: ClusterOptions) -> [ServedPorts] { [] }
     package func removeFromHost(_ options: ClusterOptions) async throws {}
 }
 
 /// Work that runs until it is cancelled. The node restarts it when it fails, and reports its health under its name.
 package typealias ComponentTask = (name: String, run: @Sendable () async throws -> Void)
+
+/// A server that a component runs on a node, with some of its TCP ports.
+package typealias ServedPorts = (name: String, ports: [Int])
 
 /// Tells some ports as they are at the moment. It is cheap enough to be called every few seconds.
 package typealias PortWatch = @Sendable () -> Set<Int>

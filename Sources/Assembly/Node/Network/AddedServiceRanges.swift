@@ -22,7 +22,7 @@ final class AddedServiceRanges: Sendable {
         let objects = try informers.informer(NetworkingV1.ServiceCIDR.self)
         var handled = Set<CIDR>()
         var exempted = Set<CIDR>()
-        try await informers.run(passingEvery: NodeContext.followInterval) {
+        try await informers.run("service ranges", passingEvery: NodeContext.followInterval) {
             let ranges = Set(objects.list().flatMap(\.ranges)).filter { range in
                 options.families.contains(range.family) && !options.serviceRanges.contains { $0.contains(range) }
             }

@@ -110,9 +110,9 @@ package struct NodeContext: Sendable {
                 await Quarantine.current.report(through: client, host: host, logger: self.logger)
             }
             if let board = self.supervisor.board {
-                group.addPart("crash events") { try await self.announceCrashes(on: board) }
+                group.addLoop("crash events") { try await self.announceCrashes(on: board) }
             }
-            group.addPart("upkeep") {
+            group.addLoop("upkeep") {
                 var spareFiles = SpareFileKeeper(self.options, logger: self.logger)
                 while true {
                     try await self.clock.tick(every: Self.reconcileInterval)

@@ -83,7 +83,7 @@ package struct NodeRegistration: Sendable {
         let informers = SharedInformers(self.client, logger: self.logger)
         let key = ObjectKey(name: registered.nodeName)
         let nodes = try informers.informer(CoreV1.Node.self, named: key)
-        try await informers.run(passingEvery: NodeContext.followInterval) {
+        try await informers.run("registration", passingEvery: NodeContext.followInterval) {
             guard let node = nodes.get(key) else { return }
             let ranges = self.podRanges(of: node)
             if self.options.needsPodRange, !ranges.isEmpty, ranges != registered.assignedPodRanges {

@@ -22,6 +22,9 @@ package final class ProcessSupervisor {
     private let board: ProcessBoard
     private let network: NetworkFollower
     private let crashes: CrashDirectory
+    private let loopRecord: LoopRecord
+    /// The versions of the processes' loops that the record has.
+    private var recordedLoops: [Int] = []
     private let log: LogRotation
     private let logger: Logger
     private let clock = SystemWallClock()
@@ -37,6 +40,7 @@ package final class ProcessSupervisor {
         self.roles = options.processes
         self.board = board
         self.crashes = CrashDirectory(path: layout.crashes)
+        self.loopRecord = LoopRecord(layout)
         self.log = log
         self.logger = logger.of("supervisor")
         self.schedule = ProcessSchedule(roles: self.roles, now: self.clock.steady())
@@ -48,6 +52,11 @@ package final class ProcessSupervisor {
     /// Tells the supervisor, from one of its processes, that this process has finished its start.
     static func announceStart(of role: ProcessRole, on board: ProcessBoard) {
         board[role].didStart()
+        Self.wake()
+    }
+
+    /// Makes the supervisor look at the board, from one of its processes.
+    static func wake() {
         // Without the signal, the supervisor notices at its next look.
         if kill(getppid(), SIGUSR1) != 0 { _ = try? DeputyTask.wakeSupervisor.run() }
     }
@@ -80,6 +89,7 @@ package final class ProcessSupervisor {
             }
             while let exit = try reaper.nextExit() { self.ended(exit) }
             self.killHungProcesses()
+            self.recordLoops()
             if self.schedule.stop == nil { self.followNetwork() }
             if let stop = self.schedule.stop {
                 self.stopAll(byForce: self.clock.steady() >= stop.deadline)
@@ -141,6 +151,26 @@ package final class ProcessSupervisor {
         }
     }
 
+    /// Writes the record of the loops if it has changed. A process that hangs cannot report its own.
+    private func recordLoops() {
+        let now = self.clock.now()
+        let hung = self.running.values.compactMap { process in
+            process.watchdog.silence.map {
+                let obstacle = "the process hangs, and is restarted after \(Watchdog.timeoutSeconds) s"
+                return LoopHealth(
+                    name: process.role.processName,
+                    stuckSince: (now - $0).secondsSinceEpoch,
+                    obstacle: obstacle
+                )
+            }
+        }
+        if hung != self.board.supervisor.loops { self.board.supervisor.publish(loops: hung) }
+        let versions = [self.board.supervisor.loopsVersion] + self.roles.map { self.board[$0].loopsVersion }
+        // After an error, such as a full disk, the next iteration tries again.
+        guard versions != self.recordedLoops, (try? self.loopRecord.write(self.board.loops)) != nil else { return }
+        self.recordedLoops = versions
+    }
+
     /// Restarts the processes when the node's addresses change.
     private func followNetwork() {
         let now = self.clock.steady()
@@ -170,6 +200,7 @@ package final class ProcessSupervisor {
     private func ended(_ exit: Reaper.Exit) {
         self.reporters.remove(exit.pid)
         guard let process = self.running.removeValue(forKey: exit.pid) else { return }
+        self.board[process.role].publish(loops: [])
         guard exit.status > 128 else { return self.restart(process.role, after: .exit(status: exit.status)) }
         let signal = exit.status - 128
         let evidence = process.recorder.evidence()

@@ -95,7 +95,7 @@ package final class Supervisor: Sendable {
 
     private static func cause(ofEndOf name: String, _ body: () async throws -> Void) async -> any Error {
         do {
-            try await body()
+            try await Loop.$component.withValue(name) { try await body() }
             return PartEnded(name: name)
         } catch {
             return error

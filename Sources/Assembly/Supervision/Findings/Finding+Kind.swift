@@ -8,7 +8,7 @@ extension Finding {
         // The node
         case stopped, startRefused, componentUnhealthy, crashed, apiUnavailable, policyUnenforced
         case certificateExpiring, credentialsInvalid, nodeDeleted, servingCertificateMissing, upgradeUnfinished
-        case operationRunning, operationUnfinished
+        case operationRunning, operationUnfinished, loopStuck
 
         // The store
         case storeMissing, storeDamaged, storeFull, storeSuperseded, memberSilent, memberRemoved, quorumLost
@@ -19,11 +19,12 @@ extension Finding {
 
         // The cluster
         case nodeNotReady, nodeUnreachable, nodePressure, podStuck, manifest, imageImport, ingress
+        case webhookDown, apiServiceDown
 
         // Local volumes
         case volumeMissing, volumeOutdated, volumeWaiting, volumeStray, volumeDeleting
 
-        // `martlet check`
+        // Trials
         case podNetwork, trialFailed
 
         /// A finding of another version, whose kind this one does not know.

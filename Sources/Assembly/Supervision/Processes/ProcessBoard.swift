@@ -1,4 +1,4 @@
-internal import Core
+package import Core
 internal import Linux
 
 /// The facts that the processes of a node tell each other, in shared memory. Each fact has one writer. All else goes
@@ -6,18 +6,22 @@ internal import Linux
 package final class ProcessBoard: Sendable {
     /// The facts that one process writes about itself.
     package struct Page: Sendable {
+        private static let obstacleLengthMax = 500
+
         /// A value that changes for as long as the process runs its tasks: see `Watchdog`.
         package let heartbeat: SharedTexts
         /// The process's `ProcessCredentials`, which the API server's process writes.
         package let credentials: SharedTexts
         private let readiness: SharedTexts
         private let components: SharedTexts
+        private let loopFields: SharedTexts
 
         fileprivate init() throws {
             self.heartbeat = try SharedTexts()
             self.credentials = try SharedTexts()
             self.readiness = try SharedTexts()
             self.components = try SharedTexts()
+            self.loopFields = try SharedTexts()
         }
 
         /// True once the process, or an earlier one of its role, has finished its start.
@@ -36,6 +40,29 @@ package final class ProcessBoard: Sendable {
                 lives[name] = ComponentLife(startedAt: startedAt, lastFailure: failure.isEmpty ? nil : failure)
             }
             return lives
+        }
+
+        /// The health of the process's loops.
+        package var loops: [LoopHealth] {
+            var fields = self.loopFields.read()[...]
+            var loops: [LoopHealth] = []
+            while let name = fields.popFirst(), let since = fields.popFirst(), let obstacle = fields.popFirst() {
+                loops.append(LoopHealth(name: name, stuckSince: Int64(since), obstacle: obstacle.nonEmpty))
+            }
+            return loops
+        }
+
+        /// A number that changes whenever the loops are published.
+        package var loopsVersion: Int { self.loopFields.writeCount }
+
+        /// Replaces the loops. After the end of the process, the supervisor does that.
+        package func publish(loops: [LoopHealth]) {
+            self.loopFields.write(
+                loops.flatMap { loop -> [String] in
+                    let obstacle = (loop.obstacle ?? "").prefix(Self.obstacleLengthMax)
+                    return [loop.name, loop.stuckSince.map { "\($0)" } ?? "", String(obstacle)]
+                }
+            )
         }
 
         package func publish(_ lives: [String: ComponentLife]) {
@@ -86,6 +113,13 @@ package final class ProcessBoard: Sendable {
             for (name, life) in self[role].lives { health.append((name, failure ?? life.failure(now: now))) }
         }
         return health.sorted { $0.name < $1.name }
+    }
+
+    /// The loops of all processes, each name with its worst state. The supervisor's stand for the processes that hang.
+    package var loops: [LoopHealth] {
+        let all = self.supervisor.loops + ProcessRole.allCases.flatMap { self[$0].loops }
+        var seen: Set<String> = []
+        return (all.filter(\.isStuck) + all).filter { seen.insert($0.name).inserted }
     }
 
     /// Makes the processes wait for the API server's certificates and readiness again, as they do at the first start.

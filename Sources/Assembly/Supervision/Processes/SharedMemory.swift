@@ -45,6 +45,9 @@ package final class SharedTexts: Sendable {
     /// Ends this process's access to the list.
     func detach() throws(SyscallError) { try self.memory.detach() }
 
+    /// The number of writes so far.
+    var writeCount: Int { self.version.pointee.load(ordering: .acquiring) }
+
     /// The list that was written last; empty before the first.
     package func read() -> [String] {
         while true {

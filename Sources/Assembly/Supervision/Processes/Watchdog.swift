@@ -1,4 +1,4 @@
-internal import Core
+package import Core
 
 /// Detects that a process hangs, which means that it no longer runs the task that writes its heartbeat. It does no I/O.
 ///
@@ -19,6 +19,9 @@ package struct Watchdog {
 
     /// True once the heartbeat has been the same for the whole timeout.
     package var hasExpired: Bool { self.misses >= Self.missesMax }
+
+    /// The time for which the heartbeat has been the same; nil unless that is too long for a process that is only slow.
+    package var silence: Duration? { self.misses >= Self.missesMax / 4 ? Self.interval * self.misses : nil }
 
     /// Takes note of the process's latest heartbeat.
     package mutating func check(_ heartbeat: [String], now: Instant) {

@@ -113,6 +113,8 @@ extension APIServer {
         package var shouldWithdraw: @Sendable () -> Bool = { false }
         /// Returns the components that run on this node, each with its name and its health failure, if any.
         package var componentHealth: @Sendable () -> [(name: String, failure: String?)] = { [] }
+        /// Returns the loops that run on this node; none if nobody watches them.
+        package var loopHealth: @Sendable () -> [LoopHealth] = { [] }
         /// Interval at which the server's bootstrap objects are reconciled with the store.
         package var ownObjectsInterval = Duration.seconds(10)
         /// Feature gates enabled beyond the defaults of Kubernetes 1.36.

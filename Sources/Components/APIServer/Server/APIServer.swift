@@ -79,10 +79,10 @@ package final class APIServer: Sendable {
             await parts.encryption?.prepare()
             group.addPart("watch caches") { await self.service.watchCaches.run() }
             group.addPart("list cache") { await self.service.stored.listCache.run(clock: self.service.clock) }
-            group.addPart("compaction") {
+            group.addLoop("compaction", timeout: LoopTable.longTimeout) {
                 await Compactor(history: parts.history, clock: self.service.clock, logger: self.logger).run()
             }
-            if parts.history.isOn { group.addPart("history") { await parts.history.run() } }
+            if parts.history.isOn { group.addLoop("history") { await parts.history.run() } }
             if let definitions = parts.definitions { group.addPart("custom resources") { await definitions.run() } }
             if let index = self.service.stored.podsByNode { group.addPart("pod index") { await index.run() } }
             if let encryption = parts.encryption {
@@ -101,9 +101,9 @@ package final class APIServer: Sendable {
             if let webhooks = parts.webhooks { group.addPart("admission webhooks") { await webhooks.run() } }
             if let policies = parts.policies { group.addPart("admission policies") { await policies.run() } }
             if let flow = parts.flow { group.addPart("flow control") { await flow.run() } }
-            group.addPart("object counts") { await parts.counts.run() }
+            group.addLoop("object counts") { await parts.counts.run() }
             group.addPart("resource metrics") { await parts.usage.run() }
-            if let charts = parts.charts { group.addPart("usage charts") { await charts.run() } }
+            if let charts = parts.charts { group.addLoop("usage charts") { await charts.run() } }
             try await self.access.waitUntilFilled()
             try await parts.webhooks?.waitUntilFilled()
             try await parts.definitions?.waitUntilFilled()
@@ -113,7 +113,7 @@ package final class APIServer: Sendable {
             if let aggregator = parts.aggregator { group.addPart("aggregation") { await aggregator.run() } }
             try await parts.aggregator?.waitUntilFilled()
             parts.gate.open()
-            group.addPart("bootstrap controller") {
+            group.addLoop("bootstrap controller") {
                 // The status of these objects must not block the start. A failure is retried in a moment.
                 try? await FlowObjects(service: self.service).keep()
                 await bootstrap.keep(logger: self.logger)
@@ -122,7 +122,7 @@ package final class APIServer: Sendable {
                 group.addPart("server leases") { await announcement.followDepartures(logger: self.logger) }
             }
             group.addPart("NodePort repair") { await parts.allocation.keepPortsRepaired(logger: self.logger) }
-            group.addPart("IPAddress repair") {
+            group.addLoop("IPAddress repair", timeout: LoopTable.longTimeout) {
                 let interval = bootstrap.interval
                 let caches = self.service.watchCaches
                 await parts.allocation.addresses.keepRepaired(every: interval, caches: caches, logger: self.logger)

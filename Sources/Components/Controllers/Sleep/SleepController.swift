@@ -30,7 +30,7 @@ package final class SleepController: Controller {
     package static let name = "sleep-controller"
 
     /// The annotation of a Service that tells the proxies and the ingress to hold its connections, with the idle time.
-    private static let markAnnotation = "martlet.io/wake-on-request"
+    package static let markAnnotation = "martlet.io/wake-on-request"
     /// The annotation of a node's Lease that lists the Services in use there. `*` stands for any that are awake.
     private static let reportAnnotation = "martlet.io/services-in-use"
     private static let leaseNamespace = "kube-node-lease"

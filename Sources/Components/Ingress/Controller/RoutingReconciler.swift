@@ -68,12 +68,14 @@ struct RoutingReconciler {
         self.watch(informers, for: loop)
         try await withThrowingTaskGroup(of: Void.self) { [events = self.events] group in
             group.addTask { await events.run() }
-            try await loop.run(with: informers) {
-                self.hasFailed = false
-                await self.attempt { try await $0.pass(informers.withWorld { copy $0 }) }
-                if !self.hasFailed { self.logger.succeeded(to: "reconcile", "routes") }
-                let pause = self.refusals.isEmpty ? Self.reminderInterval : Self.refusalInterval
-                return .within(self.hasFailed ? Self.retryInterval : pause)
+            try await Loop.run("routing") {
+                try await loop.run(with: informers) {
+                    self.hasFailed = false
+                    await self.attempt { try await $0.reportedPass(informers.withWorld { copy $0 }) }
+                    if !self.hasFailed { self.logger.succeeded(to: "reconcile", "routes") }
+                    let pause = self.refusals.isEmpty ? Self.reminderInterval : Self.refusalInterval
+                    return .within(self.hasFailed ? Self.retryInterval : pause)
+                }
             }
         }
     }
@@ -134,6 +136,17 @@ struct RoutingReconciler {
             let status = error as? StatusError
             let isRace = status.map { $0.isConflict || $0.isNotFound || $0.isAlreadyExists } ?? Task.isCancelled
             self.logger.failed(to: "reconcile", "routes", cause: error, logAfter: .seconds(isRace ? 300 : 0))
+        }
+    }
+
+    /// A pass throws only if it has published no table. The failed write of a single object holds up nothing.
+    private mutating func reportedPass(_ world: World) async throws {
+        do {
+            try await self.pass(world)
+            Loop.removeObstacle(to: "publish")
+        } catch {
+            Loop.addObstacle(to: "publish") { "failed to publish the routing table: \(error)" }
+            throw error
         }
     }
 

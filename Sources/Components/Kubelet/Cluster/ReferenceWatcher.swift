@@ -15,7 +15,7 @@ final class ReferenceWatcher: Sendable {
         var namespace: String
         var name: String
 
-        var selector: String { "metadata.name=\(self.name)" }
+        var selector: String { FieldSelector.query("metadata.name", self.name) }
     }
 
     private struct State {
@@ -121,7 +121,8 @@ final class ReferenceWatcher: Sendable {
         }
         self.state.withLock { $0.caches[reference] = informers }
         await race {
-            _ = try? await informers.run()
+            // A name that cannot be watched is its pod's trouble, and no fault of the node.
+            await LoopTable.$current.withValue(nil) { _ = try? await informers.run() }
         } against: {
             while !Task.isCancelled, !self.users(of: reference).isEmpty {
                 try? await self.clock.sleep(for: .seconds(60))

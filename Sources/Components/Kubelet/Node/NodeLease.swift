@@ -68,7 +68,7 @@ final class NodeLease: Sendable {
             self.logger.succeeded(to: "renew node lease", self.nodeName)
             return Self.interval
         } catch {
-            self.logger.failed(to: "renew node lease", self.nodeName, cause: error)
+            self.logger.failed(to: "renew node lease", self.nodeName, cause: error, holdsUpLoop: true)
             return self.state.withLock { state in
                 state = State(failures: state.failures + 1)
                 return .seconds(min(7, state.failures))

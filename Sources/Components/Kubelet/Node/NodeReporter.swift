@@ -36,7 +36,7 @@ struct NodeReporter: Sendable {
                 self.context.logger.succeeded(to: "register node", self.context.node.name)
                 return
             } catch {
-                self.context.logger.failed(to: "register node", self.context.node.name, cause: error)
+                self.context.logger.failed(to: "register node", self.context.node.name, cause: error, holdsUpLoop: true)
                 try? await self.context.clock.sleep(for: backoff.next())
             }
         }
@@ -60,7 +60,12 @@ struct NodeReporter: Sendable {
                 self.context.logger.succeeded(to: "update node status", self.context.node.name)
             } catch {
                 trustsCache = false
-                self.context.logger.failed(to: "update node status", self.context.node.name, cause: error)
+                self.context.logger.failed(
+                    to: "update node status",
+                    self.context.node.name,
+                    cause: error,
+                    holdsUpLoop: true
+                )
             }
         }
     }

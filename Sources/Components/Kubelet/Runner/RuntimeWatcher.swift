@@ -22,6 +22,8 @@ struct RuntimeWatcher: Sendable {
     private static let pollsBetweenEvents = 60
     private static let checkInterval = Duration.seconds(60)
 
+    private static let loopName = "runtime watcher"
+
     private var cri: CRIClient { self.context.cri }
     private var clock: any WallClock { self.context.clock }
     private var logger: Logger { self.context.logger }
@@ -31,9 +33,11 @@ struct RuntimeWatcher: Sendable {
         while !Task.isCancelled {
             if await self.follow(seen) { continue }
             // A runtime without events is asked for them again now and then: it may have been replaced by a newer one.
-            for _ in 0..<Self.pollsBetweenEvents where !Task.isCancelled {
-                await self.check(&seen)
-                try? await self.clock.sleep(for: Self.pollInterval)
+            await Loop.run(Self.loopName) {
+                for _ in 0..<Self.pollsBetweenEvents where !Task.isCancelled {
+                    await self.check(&seen)
+                    try? await Loop.rest { try await self.clock.sleep(for: Self.pollInterval) }
+                }
             }
         }
     }
@@ -55,10 +59,12 @@ struct RuntimeWatcher: Sendable {
             var seen = seen
             // The second relist comes soon, because the stream may start a moment after the first.
             var interval = Self.pollInterval
-            while !Task.isCancelled {
-                await self.check(&seen)
-                await doubt.wait(atMost: interval, on: self.clock)
-                interval = Self.checkInterval
+            await Loop.run(Self.loopName) {
+                while !Task.isCancelled {
+                    await self.check(&seen)
+                    await doubt.wait(atMost: interval, on: self.clock)
+                    interval = Self.checkInterval
+                }
             }
             return true
         }
@@ -103,7 +109,7 @@ struct RuntimeWatcher: Sendable {
             seen.states = now
             self.logger.succeeded(to: "list containers")
         } catch {
-            self.logger.failed(to: "list containers", cause: error)
+            self.logger.failed(to: "list containers", cause: error, holdsUpLoop: true)
         }
     }
 }

@@ -79,7 +79,7 @@ package final class PolicyEnforcer: Sendable {
         }
         try await Self.watching(informers) {
             while true {
-                try await self.rest(nft)
+                try await Loop.run(Self.loopName) { try await self.rest(nft) }
                 try await self.enforce(nft, seed: seed)
             }
         }
@@ -112,6 +112,8 @@ package final class PolicyEnforcer: Sendable {
         }
         if matters { self.attachments.wakeup.signal() }
     }
+
+    private static let loopName = "rule sync"
 
     /// Runs `body` once the informers have listed, and ends them with it.
     private static func watching(
@@ -173,7 +175,7 @@ package final class PolicyEnforcer: Sendable {
         }
         defer { self.state.withLock { $0.inputs.forgetAllButPolicies() } }
         async let _ = self.events.run()
-        try await Self.watching(informers) { try await self.keepTable(nft) }
+        try await Self.watching(informers) { try await Loop.run(Self.loopName) { try await self.keepTable(nft) } }
     }
 
     private func keepTable(_ nft: NftClient) async throws {
@@ -231,7 +233,13 @@ package final class PolicyEnforcer: Sendable {
                 return self.logger.succeeded(to: "sync network policies")
             } catch {
                 try Task.checkCancellation()
-                self.logger.failed(to: "sync network policies", cause: error, level: .error, logAfter: .zero)
+                self.logger.failed(
+                    to: "sync network policies",
+                    cause: error,
+                    level: .error,
+                    logAfter: .zero,
+                    holdsUpLoop: true
+                )
                 self.attachments.didFail(error)
                 self.observer("\(error)")
                 try await self.clock.sleep(for: backoff.next())

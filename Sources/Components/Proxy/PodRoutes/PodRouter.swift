@@ -128,16 +128,22 @@ package struct PodRouter: Sendable {
         try await withThrowingTaskGroup(of: Void.self) { group in
             group.addPart("informers") { try await informers.run() }
             if let prober = self.prober {
-                group.addPart("node probes") { try await prober.run(nodes: nodes, network: self.configuration) }
+                group.addLoop("node probes") { try await prober.run(nodes: nodes, network: self.configuration) }
             }
-            group.addPart("pod routes") {
+            group.addLoop("pod routes") {
                 await informers.waitForSync()
                 while !Task.isCancelled {
                     do {
                         try await self.sync(nodes.list())
                         self.logger.succeeded(to: "sync pod routes")
                     } catch  where !Task.isCancelled {
-                        self.logger.failed(to: "sync pod routes", cause: error, level: .error, logAfter: .zero)
+                        self.logger.failed(
+                            to: "sync pod routes",
+                            cause: error,
+                            level: .error,
+                            logAfter: .zero,
+                            holdsUpLoop: true
+                        )
                     }
                     await wakeup.wait(orTickEvery: Self.checkInterval, on: self.clock)
                 }

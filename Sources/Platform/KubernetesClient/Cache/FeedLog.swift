@@ -49,7 +49,8 @@ struct FeedLog {
         if status?.isExpired == true || isUnserved && self.allowsUnserved { return self.recover() }
         self.isFailing = true
         // The informer of a custom resource outlives its definition for a moment.
-        self.logger?.failed(to: "list and watch", self.object, cause: error, logAfter: .seconds(isUnserved ? 60 : 3))
+        let delay = Duration.seconds(isUnserved ? 60 : 3)
+        self.logger?.failed(to: "list and watch", self.object, cause: error, logAfter: delay, holdsUpLoop: true)
     }
 
     /// Notes that the feed has ended.

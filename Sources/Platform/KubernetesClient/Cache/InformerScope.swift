@@ -74,3 +74,8 @@ package struct InformerScope: Hashable, Sendable {
         "\(self.resource)|\(self.namespace ?? "")|\(self.labelSelector)|\(self.fieldSelector)"
     }
 }
+
+extension InformerScope {
+    /// The name of the `Loop` that lists and watches the scope.
+    var loopName: String { "informer of \(self.resource.groupResource)" }
+}

@@ -83,7 +83,7 @@ extension ObjectFeed {
             switch step {
             case .pause(let until):
                 guard let wakeup = self.wakeup else {
-                    try await self.clock.sleep(for: until - self.clock.steady())
+                    try await Loop.rest { try await self.clock.sleep(for: until - self.clock.steady()) }
                     return nil
                 }
                 await wakeup.wait(atMost: until - self.clock.steady(), on: self.clock)
@@ -104,7 +104,7 @@ extension ObjectFeed {
         }
 
         private func receive() async throws -> Report? {
-            let event = try await self.events?()
+            let event = try await Loop.rest { try await self.events?() }
             if self.reflector.hasWatchLasted(now: self.clock.steady()) {
                 self.log.received()
             } else if event == nil {

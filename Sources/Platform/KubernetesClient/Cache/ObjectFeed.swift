@@ -43,13 +43,16 @@ package struct ObjectFeed<Digest: Sendable>: Sendable {
     /// A resource that is not served counts as empty.
     package func run(clock: any WallClock, seed: UInt64, logger: Logger, handle: (Change) -> Void) async throws {
         let cursor = Cursor(self, clock: clock, seed: seed, allowsUnserved: true, logger: logger)
-        while true {
-            switch try await cursor.next() {
-            case .listed(let list): handle(.replace(list.items))
-            case .changed(let change): handle(change)
-            case .watchEnded: break
-            case .failed(let error, _):
-                if (error as? StatusError)?.isNotFound == true { handle(.replace([])) }
+        let scope = self.scope
+        try await Loop.run(scope.loopName) {
+            while true {
+                switch try await cursor.next() {
+                case .listed(let list): handle(.replace(list.items))
+                case .changed(let change): handle(change)
+                case .watchEnded: break
+                case .failed(let error, _):
+                    if (error as? StatusError)?.isNotFound == true { handle(.replace([])) }
+                }
             }
         }
     }

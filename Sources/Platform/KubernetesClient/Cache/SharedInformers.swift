@@ -138,15 +138,21 @@ public final class SharedInformers: Sendable {
     public var hasSynced: Bool { self.state.withLock { $0.unsynced.isEmpty } }
 
     /// Suspends until every informer has listed its objects, or the task is cancelled.
-    public func waitForSync() async { await self.wait { $0.unsynced.isEmpty } }
+    public func waitForSync() async { await self.wait(for: { $0.unsynced }) }
 
     /// Suspends until some informers have listed their objects, or the task is cancelled.
     /// - Parameter optional: further ones, for which a failed attempt is enough. `World.unlisted` then names them.
     package func waitForSync(of required: Set<InformerScope>, trying optional: Set<InformerScope>) async {
-        await self.wait { $0.unsynced.isDisjoint(with: required) && $0.untried.isDisjoint(with: optional) }
+        await self.wait(for: { required.intersection($0.unsynced).union(optional.intersection($0.untried)) })
     }
 
-    private func wait(until isOver: (State) -> Bool) async {
+    private func wait(for missing: @escaping @Sendable (State) -> Set<InformerScope>) async {
+        let isOver = { (state: State) in missing(state).isEmpty }
+        Loop.addObstacle(to: "list") {
+            let names = Set(self.state.withLock { missing($0) }.map { "\($0.resource.groupResource)" })
+            return "it waits for the first list of \(names.sorted().joined(separator: ", "))"
+        }
+        defer { Loop.removeObstacle(to: "list") }
         // Each first list releases all waiters, and so does the cancellation of one.
         while !self.state.withLock({ isOver($0) }), !Task.isCancelled { await self.waitForRelease(unless: isOver) }
     }
@@ -197,6 +203,10 @@ public final class SharedInformers: Sendable {
     }
 
     func reflect(_ scope: InformerScope, seed: UInt64) async throws {
+        try await Loop.run(scope.loopName) { try await self.follow(scope, seed: seed) }
+    }
+
+    private func follow(_ scope: InformerScope, seed: UInt64) async throws {
         let isTyped = scope.customType != nil
         let feed = isTyped ? self.feedOfServedVersion(scope) : self.feed(of: scope, version: scope.resource.version)
         let cursor = ObjectFeed.Cursor(

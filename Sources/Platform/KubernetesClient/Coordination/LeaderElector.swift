@@ -71,10 +71,12 @@ public struct LeaderElector: Sendable {
     ///   exit, since another one may lead already.
     public func run(_ body: @escaping @Sendable () async throws -> Void) async throws {
         var election = LeaderElection(identity: self.identity, key: self.key)
-        while !election.isLeader(now: self.clock.steady()) {
-            await self.attempt(&election)
-            if election.isLeader(now: self.clock.steady()) { break }
-            try await self.clock.sleep(for: LeaderElection.retryPeriod)
+        try await Loop.run("leader election") {
+            while !election.isLeader(now: self.clock.steady()) {
+                await self.attempt(&election)
+                if election.isLeader(now: self.clock.steady()) { break }
+                try await Loop.rest { try await self.clock.sleep(for: LeaderElection.retryPeriod) }
+            }
         }
         self.logger.info("became the leader", metadata: [LogKey.name: "\(self.key)"])
         let won = election
@@ -137,7 +139,7 @@ public struct LeaderElector: Sendable {
             election.renewed(now: start)
             self.logger.succeeded(to: "acquire or renew lease", "\(self.key)")
         } catch {
-            self.logger.failed(to: "acquire or renew lease", "\(self.key)", cause: error)
+            self.logger.failed(to: "acquire or renew lease", "\(self.key)", cause: error, holdsUpLoop: true)
         }
     }
 

@@ -47,7 +47,9 @@ package struct FirewallComponent: NodeComponent {
         }
         let informers = SharedInformers(try node.client(.proxy), logger: passes.logger)
         let nodes = try informers.informer(CoreV1.Node.self)
-        try await informers.run(passingEvery: NodeContext.followInterval) { await passes.run(nodes: nodes.list()) }
+        try await informers.run("rule sync", passingEvery: NodeContext.followInterval) {
+            await passes.run(nodes: nodes.list())
+        }
     }
 }
 

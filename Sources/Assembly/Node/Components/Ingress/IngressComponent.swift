@@ -195,6 +195,12 @@ package struct IngressComponent: NodeComponent {
         }
     }
 
+    package func servers(_ options: ClusterOptions) -> [ServedPorts] {
+        let bound = self.enabled ? self.watchPublishedPorts(options)() : []
+        let ports = [self.httpPort, self.httpsPort].filter(bound.contains)
+        return ports.isEmpty ? [] : [("ingress", ports)]
+    }
+
     private static func accessLogPath(_ options: ClusterOptions) -> String {
         "\(options.dataDirectory)/ingress/access.log"
     }

@@ -102,7 +102,7 @@ package struct BalancerComponent: NodeComponent {
     private static func recordPorts(on node: NodeContext) async throws {
         let informers = SharedInformers(node.registration.client, logger: node.logger.of("load-balancers"))
         let services = try informers.informer(CoreV1.Service.self, fieldSelector: "spec.type=LoadBalancer")
-        try await informers.run(passingEvery: NodeContext.followInterval) {
+        try await informers.run("published ports", passingEvery: NodeContext.followInterval) {
             let own = services.list().filter {
                 $0.status.loadBalancer.ingress.contains { $0.ip == node.options.nodeAddress }
             }

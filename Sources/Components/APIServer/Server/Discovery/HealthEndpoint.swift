@@ -1,3 +1,4 @@
+internal import Core
 internal import Store
 internal import Transport
 
@@ -47,6 +48,8 @@ struct HealthEndpoint: Sendable {
     let encryption: EncryptionAtRest?
     /// Returns the health of the other components on this server's node.
     let components: @Sendable () -> [(name: String, failure: String?)]
+    /// Returns the health of the loops on this server's node.
+    var loops: @Sendable () -> [LoopHealth] = { [] }
     /// Decides the `ping` check.
     var starvation = StarvationProbe()
     let metrics = HealthMetrics()
@@ -59,8 +62,9 @@ struct HealthEndpoint: Sendable {
     func respond(_ request: ServerRequest) async throws -> ServerResponse? {
         let parts = request.info.path.split(separator: "/", maxSplits: 1)
         guard let first = parts.first, Self.roots.contains(String(first)) else { return nil }
-        let checks = await self.checks(String(first), storeProblem: await self.storeProblem())
+        var checks = await self.checks(String(first), storeProblem: await self.storeProblem())
         if parts.count == 2 {
+            checks.append(self.loopCheck)
             guard let check = checks.first(where: { $0.name == parts[1] }) else { return nil }
             self.metrics.record(check.name, type: String(first), isGood: check.isGood)
             return check.isGood
@@ -118,6 +122,13 @@ struct HealthEndpoint: Sendable {
     }
 
     private typealias Check = (name: String, isGood: Bool, failure: String)
+
+    /// It is made only if asked for by name. All servers may have the same stuck informer, and a load balancer that
+    /// dropped them for it would keep everybody from removing the cause.
+    private var loopCheck: Check {
+        let count = self.loops().count(where: \.isStuck)
+        return ("loops", count == 0, "\(count) stuck; `martlet status` names them")
+    }
 
     private func checks(_ root: String, storeProblem problem: String?) async -> [Check] {
         let isReadiness = root == "readyz"

@@ -57,8 +57,14 @@ final class APIRouter: Sendable {
             gate: parts.gate,
             shutdown: parts.shutdown,
             encryption: parts.encryption,
-            components: configuration.componentHealth
+            components: configuration.componentHealth,
+            loops: configuration.loopHealth
         )
+        parts.registry.collect("martlet_loop_stuck") { [loops = configuration.loopHealth] writer in
+            let series = loops().map { (labels: MetricsWriter.label("name", $0.name), $0.isStuck ? 1 : 0) }
+            guard !series.isEmpty else { return }
+            writer.add("martlet_loop_stuck", .gauge, "1 if a loop of this node makes no progress, else 0.", series)
+        }
         self.issuer = IssuerEndpoint(
             key: configuration.serviceAccountKey,
             issuer: configuration.serviceAccountIssuer,

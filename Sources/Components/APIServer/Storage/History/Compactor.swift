@@ -24,7 +24,7 @@ struct Compactor: Sendable {
     func run() async {
         if self.history.isOn { await self.attempt { try await self.resume() } }
         var previous: Int64?
-        while (try? await self.clock.sleep(for: Self.interval)) != nil {
+        while (try? await Loop.rest({ try await self.clock.sleep(for: Self.interval) })) != nil {
             await self.attempt {
                 let current = try await self.store.currentRevision()
                 self.history.mark(current)

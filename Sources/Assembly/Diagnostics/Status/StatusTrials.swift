@@ -1,0 +1,205 @@
+internal import Blocking
+internal import Controllers
+internal import Core
+internal import KubernetesAPI
+internal import KubernetesClient
+
+/// The things that `martlet status` tries before it says that all is well. None of them leaves anything behind.
+struct StatusTrials: Sendable {
+    /// The time that a trial may take. The API has just answered, so only a fault makes a status wait for so long.
+    private static let timeout = Duration.seconds(10)
+
+    let options: ClusterOptions
+    let client: KubernetesClient
+    /// The time of the node's start, in seconds since the epoch.
+    let startedAt: Int64
+
+    /// Runs all trials at the same time. A worker leaves out those for which it has no rights.
+    func run() async -> [Trial] {
+        async let ofAPI = self.options.isWorker ? [] : self.apiTrials()
+        async let pods = self.pods()
+        async let service = self.service()
+        async let name = self.name()
+        async let servers = self.servers()
+        return await ofAPI + [pods, service, name] + servers
+    }
+
+    private func apiTrials() async -> [Trial] {
+        async let write = self.write()
+        async let reads = self.reads()
+        async let webhooks = self.webhooks()
+        async let aggregated = self.aggregatedAPIs()
+        return await [write, reads, webhooks, aggregated]
+    }
+
+    /// Runs a trial within the timeout. An error is its failure.
+    /// - Parameter failure: the fault that an error shows.
+    private func attempt(_ name: String, failure: String, _ body: @escaping @Sendable () async throws -> Trial) async
+        -> Trial
+    {
+        do {
+            return try await withTimeLimit(Self.timeout, body)
+        } catch {
+            return Trial(name, finding: Self.finding(failure, cause: "\(error)"))
+        }
+    }
+
+    private static func finding(_ what: String, cause: String) -> Finding {
+        let remedy = "mend the other findings first; then see `martlet check` and `martlet logs`"
+        return Finding(.trialFailed, what, cause: cause, steps: [.wait(remedy)])
+    }
+
+    /// True if the API has refused a request on purpose, as a policy or a quota does.
+    private static func isRefusal(_ error: any Error) -> Bool {
+        (error as? StatusError).map { (400..<500).contains($0.status.code) && !$0.isRetriable } ?? false
+    }
+
+    // MARK: The API
+
+    private func write() async -> Trial {
+        await self.attempt("write", failure: "a pod cannot be created") {
+            let pod = TrialObjects.pod(TrialObjects.mark, in: "default", on: self.options.nodeName)
+            do {
+                try await self.client.create(pod, WriteOptions(isDryRun: true))
+                return Trial("write", "a pod, as a dry run", finding: nil)
+            } catch  where Self.isRefusal(error) {
+                return Trial("write", skipped: "the API refuses the dry run of a pod in the namespace default")
+            }
+        }
+    }
+
+    private func reads() async -> Trial {
+        await self.attempt("read", failure: "the API's kinds cannot be read") {
+            // These kinds are computed from the whole cluster at each request.
+            let kinds = try await ServedResources(resources: self.client.discover()).preferred.filter {
+                $0.verbs.contains("list") && !$0.group.hasSuffix("metrics.k8s.io") && $0.plural != "componentstatuses"
+            }
+            let failures = await kinds.mapAtOnce { await self.failure(toRead: $0) }
+            let unread = zip(kinds, failures).compactMap { kind, failure in failure.map { (kind, $0) } }
+            guard let cause = unread.first?.1 else { return Trial("read", "\(kinds.count) kinds", finding: nil) }
+            let names = unread.map { "\($0.0.groupResource)" }.abridged
+            return Trial("read", finding: Self.finding("the API cannot list \(names)", cause: cause))
+        }
+    }
+
+    private func failure(toRead kind: ServedResource) async -> String? {
+        var request = APIRequest(.list, kind.groupVersionResource)
+        request.query = [("limit", "1")]
+        request.accept = "application/json"
+        do {
+            // It ends before the whole trial does, so that the kind can be named.
+            _ = try await withTimeLimit(Self.timeout - .seconds(2)) { [request] in try await self.client.bytes(request)
+            }
+            return nil
+        } catch {
+            return Self.isRefusal(error) ? nil : "\(error)"
+        }
+    }
+
+    private func webhooks() async -> Trial {
+        await self.attempt("webhooks", failure: "the admission webhooks cannot be read") {
+            let webhooks = try await RequiredWebhook.list(with: self.client)
+            guard !webhooks.isEmpty else {
+                return Trial("webhooks", skipped: "no request depends on one in the cluster")
+            }
+            var findings: [Finding] = []
+            for (service, users) in Dictionary(grouping: webhooks, by: \.service).sorted(by: { $0.key < $1.key }) {
+                guard let fault = try await self.fault(ofService: service) else { continue }
+                findings.append(RequiredWebhook.finding(about: users, cause: "the Service \(service) \(fault)"))
+            }
+            return Trial("webhooks", "\(webhooks.count), with ready endpoints", findings: findings)
+        }
+    }
+
+    /// Returns the reason why no connection to a Service can be made; nil if there is none.
+    private func fault(ofService key: ObjectKey) async throws -> String? {
+        let service: CoreV1.Service
+        do {
+            service = try await self.client.get(namespace: key.namespace, name: key.name)
+        } catch let error as StatusError where error.isNotFound {
+            return "does not exist"
+        }
+        let wakes = service.metadata.annotations[SleepController.markAnnotation] != nil
+        if wakes || service.spec.type == .externalName { return nil }
+        let selection = ListOptions(labelSelector: "\(DiscoveryV1.EndpointSlice.serviceNameLabel)=\(key.name)")
+        let slices = try await self.client.list(DiscoveryV1.EndpointSlice.self, namespace: key.namespace, selection)
+        let isServed = slices.items.flatMap(\.endpoints).contains { $0.conditions.ready != false }
+        return isServed ? nil : "has no ready endpoint"
+    }
+
+    private func aggregatedAPIs() async -> Trial {
+        await self.attempt("APIServices", failure: "the APIServices cannot be read") {
+            let services = try await self.client.list(APIRegistrationV1.APIService.self).items
+            let findings = services.compactMap { service -> Finding? in
+                let condition = service.status.conditions.first { $0.type == .available }
+                guard service.spec.service != nil, condition?.status != .true else { return nil }
+                let name = service.metadata.name
+                return Finding(
+                    .apiServiceDown,
+                    "the APIService \(name) is not available",
+                    cause: condition?.message.nonEmpty,
+                    remedy:
+                        "bring its server back; if its add-on is gone for good, run `kubectl delete apiservice \(name)`"
+                )
+            }
+            return Trial("APIServices", "\(services.count) are available", findings: findings)
+        }
+    }
+
+    // MARK: The node
+
+    private func pods() async -> Trial {
+        await self.attempt("pods", failure: "the node's pods cannot be listed") {
+            let now = SystemWallClock().now().secondsSinceEpoch
+            let selection = ListOptions(fieldSelector: "spec.nodeName=\(self.options.nodeName)", resourceVersion: "0")
+            let pods = try await self.client.list(CoreV1.Pod.self, selection).items
+            let findings = PodTransition.findings(about: pods, nodeStart: self.startedAt, now: now)
+            return Trial("pods", "none of \(pods.count) is stuck in starting or ending", findings: findings)
+        }
+    }
+
+    private var hasOwnProxy: Bool { !self.options.skips(.proxy) && !self.options.isInKubeadmCluster }
+
+    private func service() async -> Trial {
+        guard self.hasOwnProxy, let address = IPAddress(self.options.apiServiceAddress) else {
+            return Trial("Service", skipped: "Martlet's service proxy is off")
+        }
+        let probe = NetworkProbe(.connection(port: 443), address)
+        let finding = await self.finding(of: probe, "the Service kubernetes at \(address) does not answer")
+        return Trial("Service", "default/kubernetes", finding: finding)
+    }
+
+    private func name() async -> Trial {
+        guard self.hasOwnProxy, !self.options.skips(.dns), let address = IPAddress(self.options.dnsServiceAddress)
+        else {
+            return Trial("DNS", skipped: "Martlet's DNS server or service proxy is off")
+        }
+        let name = "kubernetes.default.svc.\(self.options.networking.dnsDomain)"
+        let probe = NetworkProbe(.lookup(name), address)
+        return Trial("DNS", name, finding: await self.finding(of: probe, "the DNS at \(address) does not find \(name)"))
+    }
+
+    private func servers() async -> [Trial] {
+        guard let address = IPAddress(self.options.nodeAddress) else { return [] }
+        let servers = self.options.components.flatMap { $0.servers(self.options) }
+        return await servers.mapAtOnce { name, ports in
+            let findings = await ports.mapAtOnce { port in
+                let probe = NetworkProbe(.connection(port: port), address)
+                return await self.finding(of: probe, "the \(name) does not answer at port \(port)")
+            }
+            return Trial(name, ports.map { "port \($0)" }.abridged, findings: findings.compactMap(\.self))
+        }
+    }
+
+    private func finding(of probe: NetworkProbe, _ what: String) async -> Finding? {
+        await probe.failure(from: nil, timeout: Self.timeout).map { Self.finding(what, cause: $0) }
+    }
+}
+
+extension [String] {
+    /// The first few names, and the number of the others: `a, b, c, d, e and 7 more`.
+    var abridged: String {
+        let shown = self.prefix(5)
+        return shown.joined(separator: ", ") + (self.count > shown.count ? " and \(self.count - shown.count) more" : "")
+    }
+}

@@ -1,0 +1,20 @@
+package import Core
+internal import FoundationEssentials
+internal import Linux
+
+/// The health of a node's loops, in a file of the state directory. The supervisor writes it for `martlet status`.
+package struct LoopRecord: Sendable {
+    private let path: String
+
+    package init(_ layout: ClusterLayout) { self.path = "\(layout.health).loops.json" }
+
+    /// The recorded loops; none if the record is missing or damaged.
+    package var loops: [LoopHealth] {
+        (try? JSONDecoder().decode([LoopHealth].self, from: Data(Files.read(self.path)))) ?? []
+    }
+
+    /// Replaces the record.
+    package func write(_ loops: [LoopHealth]) throws {
+        try Files.replace(self.path, with: Array(try JSONEncoder().encode(loops)), durable: false)
+    }
+}

@@ -1,0 +1,17 @@
+/// The state of a `Loop`, as `martlet status`, the health endpoint and the metrics show it.
+package struct LoopHealth: Codable, Hashable, Sendable {
+    /// The names of its component and of itself: `kubelet/eviction`.
+    package var name: String
+    /// The time since which it has made no progress, in seconds since the epoch; nil unless it is stuck.
+    package var stuckSince: Int64?
+    /// The thing that a stuck loop waits for, or its last failure; nil if it has reported none.
+    package var obstacle: String?
+
+    package init(name: String, stuckSince: Int64? = nil, obstacle: String? = nil) {
+        self.name = name
+        self.stuckSince = stuckSince
+        self.obstacle = obstacle
+    }
+
+    package var isStuck: Bool { self.stuckSince != nil }
+}
