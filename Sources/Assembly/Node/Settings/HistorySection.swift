@@ -38,6 +38,7 @@ package struct HistorySection: SettingsSection {
     package func apply(to configuration: inout APIServer.Configuration, quotaBytes: Int64?) {
         configuration.history = HistoryRetention(duration: self.retention)
         configuration.history.bytesMax = self.maxBytes ?? min(configuration.history.bytesMax, (quotaBytes ?? .max) / 4)
+        if let quotaBytes { configuration.history.quotaBytes = quotaBytes }
         configuration.recordsUsageCharts = self.usageCharts
     }
 }

@@ -48,7 +48,7 @@ final class ServerParts: Sendable {
             logger: logger
         )
         let servers = RemoteServers(logger: logger, metrics: registry)
-        let recorded: any KeyValueStore = self.history.isOn ? RecordedStore(history: self.history) : self.history.store
+        let recorded: any KeyValueStore = RecordedStore(history: self.history)
         let stored = Self.objects(configuration, in: recorded, servers: servers)
         let caches = WatchCaches(store: recorded, budget: stored.budget, clock: clock, logger: logger)
 

@@ -6,7 +6,8 @@ internal import Synchronization
 
 /// Compacts the store. As in Kubernetes, revisions older than one to two intervals can no longer be listed or watched
 /// from. They stay in the store for as long as the history retains them, or has room for them: its
-/// archive then gets copies of some.
+/// archive then gets copies of some. An interval ends early when much is written, so that old versions cannot fill the
+/// store.
 struct Compactor: Sendable {
     static let interval = Duration.seconds(300)
     private static let archivingTimeout = Duration.seconds(600)
@@ -24,7 +25,9 @@ struct Compactor: Sendable {
     func run() async {
         if self.history.isOn { await self.attempt { try await self.resume() } }
         var previous: Int64?
-        while (try? await Loop.rest({ try await self.clock.sleep(for: Self.interval) })) != nil {
+        while true {
+            await self.history.growth.wait(atMost: Self.interval, on: self.clock)
+            if Task.isCancelled { return }
             await self.attempt {
                 let current = try await self.store.currentRevision()
                 self.history.mark(current)
