@@ -612,7 +612,7 @@ let package = Package(
             "ControllerRuntimeTests",
             ["Linux", "ControllerRuntime", "ControllerTesting", "WebsiteOperator", "TestSupport", lifecycle]
         ),
-        tests("BalancerTests", ["Core", "Balancer"]),
+        tests("BalancerTests", ["Core", "KubernetesAPI", "Balancer"]),
         tests("CloudProviderTests", ["Core", "Wire", "RPCMessages", "RPC", "CloudProvider"]),
         tests(
             "LocalVolumesTests",

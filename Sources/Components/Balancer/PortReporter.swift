@@ -23,7 +23,9 @@ struct PortReporter {
     /// Reports once. It is done when no Service wants the nodes' addresses and the annotation is gone.
     mutating func pass() async -> ReconcileLoop.Next {
         let agent = self.context.agent
-        let wanted = Set(self.context.services.all.flatMap(\.spec.ports).map(\.numberAndProtocol))
+        let shares = PortShares(self.context.services.all)
+        self.log(shares)
+        let wanted = shares.ports
         let listening = Self.tables.flatMap { name in
             PortUsage.listeners(in: Files.line("/proc/net/\(name)") ?? "", isTCP: name.hasPrefix("tcp"))
         }
@@ -40,6 +42,14 @@ struct PortReporter {
             agent.logger.failed(to: "report the node's ports", cause: error, holdsUpLoop: true)
         }
         return .atTick(every: Self.interval)
+    }
+
+    private func log(_ shares: PortShares) {
+        let logger = self.context.agent.logger
+        guard !shares.excessive.isEmpty else { return logger.succeeded(to: "check the ports of all load balancers") }
+        let cause =
+            "the limit is \(PortShares.portsMax), so the newest of \(shares.excessive.joined(separator: ", ")) wait"
+        logger.failed(to: "check the ports of all load balancers", cause: cause, logAfter: .zero)
     }
 
     private func report(_ ports: [String: Bool]) async throws {

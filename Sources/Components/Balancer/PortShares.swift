@@ -1,0 +1,38 @@
+internal import Core
+internal import KubernetesAPI
+
+/// Chooses the ports about which a node reports. If they do not all fit into its annotation, each namespace gets an
+/// equal share, and leaves to the others what it does not need. It does no I/O.
+struct PortShares {
+    /// An entry has up to 16 bytes, and all annotations of a Node may have 256 KiB.
+    static let portsMax = 12_000
+
+    /// The chosen ports, named as in the annotation: `80/TCP`.
+    private(set) var ports: Set<String> = []
+    /// The namespaces that want more than their share.
+    private(set) var excessive: [String] = []
+
+    init(_ services: [CoreV1.Service], portsMax: Int = Self.portsMax) {
+        let demands = Dictionary(grouping: services, by: \.metadata.namespace).map { namespace, services in
+            (namespace: namespace, ports: Self.ports(of: services))
+        }
+        let modestFirst = demands.sorted { ($0.ports.count, $0.namespace) < ($1.ports.count, $1.namespace) }
+        var room = portsMax
+        for (place, demand) in modestFirst.enumerated() {
+            let granted = demand.ports.prefix(room / (modestFirst.count - place))
+            self.ports.formUnion(granted)
+            room -= granted.count
+            if granted.count < demand.ports.count { self.excessive.append(demand.namespace) }
+        }
+    }
+
+    /// Returns each port once, beginning with those of the oldest Service.
+    private static func ports(of services: [CoreV1.Service]) -> [String] {
+        func rank(_ service: CoreV1.Service) -> (Int64, String) {
+            (service.metadata.creationTimestamp.seconds, service.metadata.name)
+        }
+        var seen: Set<String> = []
+        let oldestFirst = services.sorted { rank($0) < rank($1) }
+        return oldestFirst.flatMap(\.spec.ports).map(\.numberAndProtocol).filter { seen.insert($0).inserted }
+    }
+}
