@@ -216,8 +216,7 @@ struct NftKernelTests {
                 nodePodRanges: [ranges[0]],
                 bridge: "br0"
             )
-            compiler.ingress = IngressPeer(podRanges: [ranges[1]]) { (0, 0) }
-            compiler.ingress?.account = .init(user: 0, group: 77)
+            compiler.ingress = IngressPeer(podRanges: [ranges[1]], account: (user: 0, group: 77))
             return "nft -f - <<'RULES' || exit 1\n\(compiler.table(for: inputs).replacementScript())\nRULES"
         }
         try admit("{namespaceSelector: {}, podSelector: {matchLabels: {k8s-app: martlet-ingress}}}", to: "p2")

@@ -36,9 +36,9 @@ ask_ingresses() {
     done 2>&1
 }
 are_right_answers() { ! grep -vE '^(open 200|guarded 401) ' "$1"; }
-# HAProxy has to restart when one of the two builds runs it as root and the other does not. Then, and only then, a node
-# may be silent once for at most three seconds.
-root_proxies() { pgrep -c -x -u root haproxy; }
+# HAProxy has to restart when the two builds run it as different users. Then, and only then, a node may be silent once
+# for at most three seconds.
+proxy_users() { ps -o uid= -C haproxy | sort; }
 without_restarts() {
     awk 'FILENAME == ARGV[1] { allowed["http://" $1 "/etc/hostname"]++; next }
         $2 != "000" { delete since[$3]; print; next }
@@ -50,13 +50,13 @@ ingresses_work() { ask_ingresses | are_right_answers -; }
 step() {
     program=$1; shift
     for name; do
-        local before=$(root_proxies)
+        local before=$(proxy_users)
         must at $name upgrade apply $program --timeout 3m
         writes_go_on
         must until_true everything_works
         must kubectl create service clusterip "step-$((++steps))" --tcp 80
         must until_true is_unchanged
-        [ "$(root_proxies)" = $before ] || address_of $name >> $D/restarts
+        [ "$(proxy_users)" = "$before" ] || address_of $name >> $D/restarts
         echo "$name runs $($program --version), and nothing has changed"
     done
 }

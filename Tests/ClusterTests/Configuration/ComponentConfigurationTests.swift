@@ -76,7 +76,7 @@ struct ComponentConfigurationTests {
             "registersNode", "restoresDeletedNode", "areNodeIPsDetected", "hasOtherNodes", "sharesPodManifestPath",
             // Connections to other components.
             "isOnlyControlPlane", "imageServer", "ingressLogPath", "ingressMetrics", "stuckPodsObserver",
-            "shutdownSocket", "maintenance", "volumeCopies", "reclaimDisk",
+            "shutdownSocket", "maintenance", "volumeCopies", "reclaimDisk", "reservedUserIDs",
             // Their settings take only addresses and programs, which the variations do not make up.
             "externalIPs", "credentialProviders",
         ]

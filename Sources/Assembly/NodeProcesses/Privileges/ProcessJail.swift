@@ -30,8 +30,8 @@ package struct ProcessJail: Sendable {
 
     /// Gives the process's directories to its user, and confines the process, which must have a single thread.
     static func enter(as role: ProcessRole, options: ClusterOptions, logger: Logger) throws -> ProcessJail {
-        guard options.dropRoot, let numbers = role.fallbackUserIDs else { return ProcessJail(directories: []) }
-        let user = ServiceUser(named: role.processName) ?? ServiceUser(amongUnused: numbers)
+        guard options.dropRoot, let numbers = role.userIDs else { return ProcessJail(directories: []) }
+        let user = ServiceUser(amongUnused: numbers)
         let layout = ClusterLayout(options)
         let supervisor = getppid()
         var jail = ServerJail(user: user, directories: [])

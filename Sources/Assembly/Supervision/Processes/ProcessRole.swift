@@ -13,9 +13,9 @@ package enum ProcessRole: String, Sendable, CaseIterable {
     /// The name of its `ProcessDeputy`.
     package var deputyName: String { self == .api ? "martlet-api-su" : "martlet-ctrl-su" }
 
-    /// The user IDs to choose from on a machine that has no account named `processName`; nil for a process that needs
-    /// root. Neither systemd nor Debian gives these IDs out.
-    package var fallbackUserIDs: ClosedRange<UInt32>? {
+    /// The user IDs to choose from; nil for a process that needs root. Neither systemd nor Debian gives these IDs out,
+    /// and images do not use them, as they do those of system accounts.
+    package var userIDs: ClosedRange<UInt32>? {
         switch self {
         case .api: 60_900...60_949
         case .controllers: 60_950...60_999

@@ -20,15 +20,11 @@ package struct HAProxyProcess: Sendable {
     /// The number of commands per line, limited so that a line fits into HAProxy's buffer.
     private static let commandsPerLineMax = 50
 
-    /// The user on a machine without the account of HAProxy's package. Neither systemd nor Debian gives this ID out.
-    private static let fallbackUser = ServiceUser(id: 60_899, group: 60_899)
-    private static var user: ServiceUser { ServiceUser(named: "haproxy") ?? Self.fallbackUser }
+    /// Neither systemd nor Debian gives this ID out. That of the account `haproxy` may also be an image's.
+    private static let user = ServiceUser(id: 60_899, group: 60_899)
 
     /// The IDs that HAProxy runs with. Network policies recognize the ingress by them.
-    package static var account: (user: UInt32, group: UInt32) {
-        let user = Self.user
-        return (user.id, user.group)
-    }
+    package static var account: (user: UInt32, group: UInt32) { (Self.user.id, Self.user.group) }
 
     let directory: String
     /// The name of HAProxy's cgroup; nil to use this process's.
@@ -115,8 +111,8 @@ package struct HAProxyProcess: Sendable {
         }
     }
 
-    /// True if the running HAProxy could not read new files: an earlier release has started it as root, or the machine
-    /// has got an account for it since.
+    /// True if the running HAProxy could not read new files: an earlier release has started it as root or as the
+    /// account `haproxy`.
     var runsAsAnotherUser: Bool {
         guard let master = Files.line(self.pidPath).flatMap({ Int32($0) }), self.isOwn(master) else { return false }
         return Self.user(of: master) != Self.user.id
@@ -130,7 +126,7 @@ package struct HAProxyProcess: Sendable {
             words.contains(where: { $0.elementsEqual(self.configurationPath.utf8) }), let user = Self.user(of: pid)
         else { return false }
         let isOnHost = Files.linkTarget("/proc/\(pid)/ns/pid") == Files.linkTarget("/proc/self/ns/pid")
-        return isOnHost && [0, Self.fallbackUser.id, Self.user.id].contains(user)
+        return isOnHost && ([0, Self.user.id].contains(user) || user == ServiceUser(named: "haproxy")?.id)
     }
 
     private static func user(of pid: Int32) -> UInt32? { try? FileStatus("/proc/\(pid)").user }

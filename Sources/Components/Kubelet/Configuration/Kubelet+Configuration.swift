@@ -85,6 +85,8 @@ extension Kubelet {
         package var ingressMetrics: (@Sendable (_ origin: String?) async throws -> (MetricsWriter, String))?
         /// The Unix socket at which a shutdown can be announced on a machine without logind; nil for none.
         package var shutdownSocket: String?
+        /// The IDs of the node's unprivileged processes, which no container with `runAsNonRoot` may have.
+        package var reservedUserIDs: Set<Int64> = []
         /// Gets the pods that are stuck, at the start and after each change. It may block.
         package var stuckPodsObserver: (@Sendable ([BlockingWork.Stall]) throws -> Void)?
         /// The maximum number of pods, which the node reports to the scheduler.

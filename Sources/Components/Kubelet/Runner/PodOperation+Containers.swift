@@ -154,6 +154,13 @@ extension PodOperation {
         if let objection = SecurityProfiles.rootObjection(container, in: pod, image: image) {
             throw StartFailure(.config, objection)
         }
+        // Linux counts threads, inotify instances and more for each user. A user namespace gives a pod other users.
+        guard pod.spec.hostUsers != false,
+            let user = container.securityContext?.runAsUser ?? pod.spec.securityContext?.runAsUser ?? image?.uid.value,
+            self.context.configuration.reservedUserIDs.contains(user)
+        else { return }
+        let remedy = "set another runAsUser, or hostUsers: false"
+        throw StartFailure(.config, "the user ID \(user) is reserved for the node's own processes: \(remedy)")
     }
 
     private var hostsFile: String {

@@ -8,12 +8,6 @@ internal import Linux
 /// masquerades. So the proxy's connections alone begin with a TTL of 255, which no packet that the sending node has
 /// forwarded can have (RFC 5082). Nodes are one hop apart, with or without a tunnel.
 package struct IngressPeer: Sendable {
-    /// The user and the group that the proxy runs as.
-    struct Account: Equatable, Sendable {
-        let user: UInt32
-        let group: UInt32
-    }
-
     static let pod = PolicyPod.Identity(
         namespace: "kube-system",
         labels: ["k8s-app": "martlet-ingress", "app.kubernetes.io/name": "martlet-ingress"]
@@ -22,23 +16,13 @@ package struct IngressPeer: Sendable {
     /// Linux 7.3 lets no rule in a user namespace change a header. There, only the node's own proxy is recognized.
     private static let marksPackets = UserNamespace.current == nil
 
-    private let lookUp: @Sendable () -> (user: UInt32, group: UInt32)
     private let podRanges: [CIDR]
-    /// Nil until it has been looked up.
-    var account: Account?
+    private let account: (user: UInt32, group: UInt32)
 
     /// Describes the proxies that run as a user, in a cluster with one pod range for each IP family.
-    package init(podRanges: [CIDR], account: @escaping @Sendable () -> (user: UInt32, group: UInt32)) {
-        self.lookUp = account
+    package init(podRanges: [CIDR], account: (user: UInt32, group: UInt32)) {
+        self.account = account
         self.podRanges = podRanges
-    }
-
-    /// Looks the user up again, since the proxy can be installed at any time; returns true if the account has changed.
-    mutating func findAccount() -> Bool {
-        let (user, group) = self.lookUp()
-        let found = Account(user: user, group: group)
-        defer { self.account = found }
-        return found != self.account
     }
 
     /// Returns the chain for the node's own connections. It sets their TTL, and applies the policies of the node's pods
@@ -51,8 +35,7 @@ package struct IngressPeer: Sendable {
             let words = PolicyWords(direction: .ingress, family: all.family)
             let toPods = "\(words.destination) \(all.masked)"
             if Self.marksPackets { rules.append("\(toPods) \(words.hopLimit) 255 \(words.hopLimit) set 254") }
-            guard let account = self.account else { continue }
-            let proxy = "meta skuid \(account.user) meta skgid \(account.group)"
+            let proxy = "meta skuid \(self.account.user) meta skgid \(self.account.group)"
             if Self.marksPackets { rules.append("\(proxy) \(toPods) \(words.hopLimit) set 255") }
             rules.append("\(proxy) \(words.destination) \(own.masked) goto \(words.name)")
         }

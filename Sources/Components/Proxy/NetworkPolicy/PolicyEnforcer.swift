@@ -180,14 +180,13 @@ package final class PolicyEnforcer: Sendable {
 
     private func keepTable(_ nft: NftClient) async throws {
         var kernel = KernelTable(nft)
-        var compiler = self.compiler
+        let compiler = self.compiler
         var kept: (inputs: Int, sandboxes: Int)?
         var isBridgeFiltered = true
         var reported: Set<String> = []
         while self.hasPolicies {
             try await self.retrying {
                 isBridgeFiltered = await self.filterBridge(wasFiltered: isBridgeFiltered)
-                if compiler.ingress?.findAccount() == true { kept = nil }
                 let finding = try kernel.look()
                 if finding == .changed { self.logger.warning("nftables rules were modified externally: resyncing") }
                 let sandboxes = self.attachments.snapshot

@@ -67,9 +67,9 @@ privileges() {
         awk -v user="$(ps -o user:20= -p $pid)" -v all="$(awk '/^CapEff/ { print $2 }' /proc/self/status)" '
             { field[$1] = $2 }
             END {
-                name["60900"] = "martlet-api"; name["60950"] = "martlet-ctrl"; name[all] = "all"
+                name[all] = "all"
                 name["0000000000000000"] = "none"; name["0000000000000400"] = "CAP_NET_BIND_SERVICE"
-                print field["Name:"], (user in name ? name[user] : user), name[field["CapEff:"]],
+                print field["Name:"], user, name[field["CapEff:"]],
                     (field["NoNewPrivs:"] ? "yes" : "no"), (field["Seccomp:"] == 2 ? "filter" : "none")
             }' /proc/$pid/status
     done | sort -u

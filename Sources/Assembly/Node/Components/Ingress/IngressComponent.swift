@@ -138,13 +138,14 @@ package struct IngressComponent: NodeComponent {
     }
 
     package func configure(_ kubelet: inout Kubelet.Configuration, on node: NodeContext) {
+        kubelet.reservedUserIDs.insert(Int64(HAProxyProcess.account.user))
         kubelet.ingressLogPath = Self.accessLogPath(node.options)
         kubelet.ingressMetrics = { try await Self.haproxy(node.options).metrics(of: $0) }
     }
 
     package func configure(_ policies: inout PolicyCompiler, on node: NodeContext) {
         guard self.enabled else { return }
-        policies.ingress = IngressPeer(podRanges: node.options.podRanges) { HAProxyProcess.account }
+        policies.ingress = IngressPeer(podRanges: node.options.podRanges, account: HAProxyProcess.account)
     }
 
     package func removeFromHost(_ options: ClusterOptions) async throws {

@@ -29,6 +29,8 @@ extension NodeContext {
             configuration.imageServer = { try await server.answer($0, from: $1, to: $2) }
         }
         configuration.shutdownSocket = self.layout.shutdownSocket
+        // Workers reserve them too, so that it does not depend on its node whether a pod runs.
+        configuration.reservedUserIDs = Set(ProcessRole.allCases.compactMap(\.userIDs).joined().map(Int64.init))
         configuration.stuckPodsObserver = { try StuckPodRecord(self.layout).write($0) }
         for component in self.options.components { component.configure(&configuration, on: self) }
         let logger = self.logger.of("kubelet")
