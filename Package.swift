@@ -656,7 +656,7 @@ let package = Package(
             "NodeTests",
             [
                 "Core", "Documents", "Wire", "RPCMessages", "KubernetesAPI", "Linux", "Transport", "RPC", "Archives",
-                "Kubelet", "Runtime", "TestSupport", nio, logging,
+                "Identity", "Kubelet", "Runtime", "TestSupport", nio, logging,
             ]
         ),
         tests(

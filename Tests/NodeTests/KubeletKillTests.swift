@@ -1,3 +1,5 @@
+import Core
+import Identity
 import Linux
 import RPC
 import RPCMessages
@@ -54,6 +56,32 @@ struct KubeletKillTests {
             try kubelet.kill()
             let mounts = try LinuxSystemCalls().mountTable().entries(below: runtime.scratch).map(\.target)
             #expect(mounts.isEmpty)
+        }
+    }
+
+    /// The key is written first. So a kill leaves it alone, or beside the certificate that was to be renewed.
+    @Test(arguments: [false, true]) func aKillBetweenKeyAndCertificateDoesNoHarm(isRenewal: Bool) async throws {
+        try await RuntimeFixture.run { runtime in
+            try await runtime.importBusybox()
+            let manifests = runtime.scratch + "/manifests"
+            let pki = runtime.scratch + "/kubelet/pki"
+            for directory in [manifests, pki] { try Files.makeDirectories(directory) }
+            try Files.write(Array(Self.manifest.utf8), to: manifests + "/web.yaml")
+            let now = SystemWallClock().now()
+            let pair = KeyPair(
+                certificatePEM: try CertificateAuthority(commonName: "former", now: now).certificatePEM,
+                privateKeyPEM: try CertificateAuthority(commonName: "next", now: now).privateKeyPEM
+            )
+            try pair.write(certificatePath: pki + "/kubelet.crt", keyPath: pki + "/kubelet.key")
+            if !isRenewal { try Files.remove(pki + "/kubelet.crt") }
+
+            let kubelet = try MartletProcess.kubelet(runtime, manifests: manifests)
+            try await eventually("the container runs") { try await runtime.running().count == 1 }
+            let saved = try KeyPair.read(certificatePath: pki + "/kubelet.crt", keyPath: pki + "/kubelet.key")
+            #expect(saved?.certificate != nil)
+            try Files.remove(manifests + "/web.yaml")
+            try await eventually("the pod is gone") { try Files.names(in: runtime.scratch + "/kubelet/pods").isEmpty }
+            try kubelet.kill()
         }
     }
 }

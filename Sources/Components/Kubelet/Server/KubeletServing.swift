@@ -121,8 +121,8 @@ struct KubeletServing: Sendable {
         let certificate = "\(directory)/kubelet.crt"
         let key = "\(directory)/kubelet.key"
         let now = context.clock.now()
-        if let pair = try KeyPair.read(certificatePath: certificate, keyPath: key) {
-            let found = try X509Certificate(pem: pair.certificatePEM)
+        // A kill between the writes of the two files leaves half a pair, or halves of two.
+        if let pair = try? KeyPair.read(certificatePath: certificate, keyPath: key), let found = pair.certificate {
             if found.isValid(at: now), found.isValid(at: now + (found.notAfter - found.notBefore) / 3) { return pair }
         }
         let time = now.secondsSinceEpoch
