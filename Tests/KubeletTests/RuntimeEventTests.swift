@@ -57,6 +57,22 @@ struct RuntimeEventTests {
         #expect(looks(after: Self.events("c1", .stopped)) == 1)
     }
 
+    @Test func theLateAnswerOfAStartDoesNotUndoAnExit() {
+        var observation = PodObservation()
+        var container = ObservedContainer(
+            id: "c1",
+            sandboxID: "s0",
+            name: "a",
+            attempt: 0,
+            state: .exited,
+            createdAt: Self.now
+        )
+        observation.merge(container)
+        container.state = .running
+        observation.merge(container)
+        #expect(observation.containers.map(\.state) == [.exited])
+    }
+
     @Test func aStartIsToldInOneWrite() {
         let pod = SimulatedPod(makePod("a"))
         #expect(pod.statuses.map(\.phase) == ["Pending", "Running"])

@@ -26,8 +26,11 @@ struct PodObservation: Hashable, Sendable {
         return nil
     }
 
-    /// Adds or replaces one container with the state that an operation reported.
+    /// Adds or replaces one container with the state that an operation reported. An exit is final: a query that
+    /// began after the operation's last call may have been answered before it.
     mutating func merge(_ container: ObservedContainer) {
+        let hasExited = self.containers.contains { $0.id == container.id && $0.state == .exited }
+        guard !hasExited || container.state == .exited else { return }
         let others = self.containers.filter { $0.id != container.id }
         self = PodObservation(sandboxes: self.sandboxes, containers: others + [container])
     }
