@@ -46,6 +46,16 @@ struct LoopTests {
         #expect(stuck.compactMap(\.obstacle) == obstacles)
     }
 
+    @Test func theEndOfOneObstacleLeavesTheOthers() async throws {
+        let stuck = try await self.stuck(after: .seconds(70)) {
+            Loop.addObstacle(to: "list") { "the list fails" }
+            Loop.addObstacle(to: "write") { "the write fails" }
+            Loop.removeObstacle(to: "write")
+            try await self.clock.tick(every: .seconds(7200))
+        }
+        #expect(stuck.compactMap(\.obstacle) == ["the list fails"])
+    }
+
     @Test func aLoopThatHasEndedIsForgotten() async throws {
         _ = try await self.stuck(after: .seconds(70)) { try await self.clock.sleep(for: .seconds(7200)) }
         #expect(self.table.check(now: self.clock.now()) == [])

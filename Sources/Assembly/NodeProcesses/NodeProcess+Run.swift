@@ -58,26 +58,25 @@ extension NodeProcess {
 
     /// Checks the process's loops, and publishes their health when it changes.
     private func check(_ loops: LoopTable, clock: any WallClock) async throws {
-        var published: [LoopHealth] = []
         while true {
-            let stalled = Self.stalledLoop
-            try await clock.tick(every: stalled == nil ? LoopTable.interval : .milliseconds(50))
-            let now = clock.now()
-            let report = if let stalled { loops.check(stalling: stalled, now: now) } else { loops.check(now: now) }
-            guard let report, report != published else { continue }
-            published = report
+            guard let report = try await Self.nextReport(of: loops, clock: clock) else { continue }
             self.board[self.role].publish(loops: report)
             ProcessSupervisor.wake()
         }
     }
 
-    /// A fail point for tests: in a debug build with MARTLET_FAIL_POINTS, the name of a loop that is to be held up.
-    private static var stalledLoop: String? {
+    private static func nextReport(of loops: LoopTable, clock: any WallClock) async throws -> [LoopHealth]? {
         #if DEBUG
-            CurrentProcess.environment("MARTLET_FAIL_POINTS").flatMap { _ in Files.line("/etc/martlet-stalled-loop") }
-        #else
-            nil
+            // A fail point for tests: the file names a loop that is to be held up.
+            if CurrentProcess.environment("MARTLET_FAIL_POINTS") != nil,
+                let name = Files.line("/etc/martlet-stalled-loop")
+            {
+                try await clock.tick(every: .milliseconds(50))
+                return loops.check(stalling: name, now: clock.now())
+            }
         #endif
+        try await clock.tick(every: LoopTable.interval)
+        return loops.check(now: clock.now())
     }
 
     private func runComponents(

@@ -59,14 +59,10 @@ package struct BalancerAgent: Sendable {
         let context = try BalancerContext(agent: self, services: services, informers: informers)
         if services.source == .pool {
             var speaker = try AddressSpeaker(context)
-            try await Loop.run("address speaker") {
-                try await services.loop.run(with: informers) { await speaker.pass() }
-            }
+            try await services.loop.run("address speaker", with: informers) { await speaker.pass() }
         } else {
             var reporter = PortReporter(context)
-            try await Loop.run("port reporter") {
-                try await services.loop.run(with: informers) { await reporter.pass() }
-            }
+            try await services.loop.run("port reporter", with: informers) { await reporter.pass() }
         }
     }
 }

@@ -31,8 +31,7 @@ struct PortShares {
         func rank(_ service: CoreV1.Service) -> (Int64, String) {
             (service.metadata.creationTimestamp.seconds, service.metadata.name)
         }
-        var seen: Set<String> = []
         let oldestFirst = services.sorted { rank($0) < rank($1) }
-        return oldestFirst.flatMap(\.spec.ports).map(\.numberAndProtocol).filter { seen.insert($0).inserted }
+        return oldestFirst.flatMap(\.spec.ports).map(\.numberAndProtocol).distinct
     }
 }

@@ -14,8 +14,6 @@ package enum IngressNames {
     package static let defaultClassMark = "ingressclass.kubernetes.io/is-default-class"
     /// The annotation with which an Ingress, a Gateway, a route or a Service shares its hosts with other namespaces.
     package static let sharingAnnotation = "martlet.io/share-hosts-with"
-    /// The sleep controller's annotation of a Service that wakes on request.
-    static let wakeAnnotation = "martlet.io/wake-on-request"
     /// The ConfigMap in `kube-system` that records which namespace claimed which host, and the ports of the ingress.
     package static let hostsConfigMap = "martlet-ingress-hosts"
     /// The Service in `kube-system` through which the ingress gets addresses from the load balancers' pool.

@@ -106,10 +106,7 @@ package struct IngressProxy: Sendable {
                 if let host = self.metricsAddress { group.addTask { await self.serveMetrics(at: host) } }
                 let log = self.accessLogPath.map { AccessLog(pipe: self.process.logPipe, path: $0, clock: clock) }
                 if let log { group.addTask { await log.run(logger: self.logger) } }
-                // HAProxy gets a minute to answer while it computes.
-                try await Loop.run("HAProxy", timeout: .seconds(180)) {
-                    try await self.serve(head, informers: slices, loop: loop, events: events, log: log)
-                }
+                try await self.serve(head, informers: slices, loop: loop, events: events, log: log)
             }
         }
     }
@@ -129,8 +126,10 @@ package struct IngressProxy: Sendable {
         defer { self.save(omissions: []) }
         let coder = TableCoder()
         let resolver = ExternalResolver(clock: self.clock) { loop.noteChange() }
-        try await loop.run(with: informers) {
+        // HAProxy gets a minute to answer while it computes.
+        try await loop.run("HAProxy", timeout: .seconds(180), with: informers) {
             var problems: [String] = []
+            var failures: [String] = []
             if let secret = head.get(PublishedTable.head), secret.metadata.resourceVersion != published?.version {
                 do {
                     let table = try await PublishedTable.read(head: secret, coder: coder) {
@@ -147,11 +146,11 @@ package struct IngressProxy: Sendable {
                     log?.setEnabled(table.settings?.logsAccess == true)
                     problems += try await self.apply(table, with: &driver, slices: slices, resolver: resolver)
                 }
-                Loop.removeObstacle(to: "configure HAProxy")
+                self.logger.succeeded(to: "configure haproxy")
             } catch {
                 try Task.checkCancellation()
-                problems.append("\(error)")
-                Loop.addObstacle(to: "configure HAProxy") { "\(error)" }
+                failures = ["\(error)"]
+                self.logger.failed(to: "configure haproxy", cause: error, logAfter: .zero, holdsUpLoop: true)
             }
             if let reason = driver.replacement {
                 self.logger.warning("replaced haproxy", metadata: [LogKey.error: "\(reason)"])
@@ -163,14 +162,14 @@ package struct IngressProxy: Sendable {
                 )
             }
             problems += driver.omissions
-            for problem in problems where !reported.contains(problem) { self.report(problem, to: events) }
+            for problem in failures + problems where !reported.contains(problem) { self.report(problem, to: events) }
             if problems.isEmpty {
                 self.logger.succeeded(to: "serve all routes")
             } else {
                 self.logger.failed(to: "serve all routes", cause: problems.joined(separator: "; "), logAfter: .zero)
             }
-            if reported != Set(problems) { self.save(omissions: driver.omissions) }
-            reported = Set(problems)
+            if reported != Set(failures + problems) { self.save(omissions: driver.omissions) }
+            reported = Set(failures + problems)
             return .atTick(every: Self.checkInterval)
         }
     }

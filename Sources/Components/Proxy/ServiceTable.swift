@@ -6,8 +6,6 @@ internal import KubernetesClient
 struct ServiceTable {
     /// The label of a Service that another proxy serves.
     private static let proxyNameLabel = "service.kubernetes.io/service-proxy-name"
-    /// The sleep controller's annotation of a Service that wakes on request.
-    private static let wakeAnnotation = "martlet.io/wake-on-request"
     /// The predecessor of `spec.loadBalancerSourceRanges`.
     private static let sourceRangesAnnotation = "service.beta.kubernetes.io/load-balancer-source-ranges"
     /// The default session affinity timeout.
@@ -58,7 +56,7 @@ struct ServiceTable {
     ) -> [ServicePort] {
         let spec = service.spec
         let family = address.family
-        let idleTime = service.metadata.annotations[Self.wakeAnnotation].flatMap(DurationText.decode)
+        let idleTime = service.metadata.annotations[CoreV1.Service.wakeAnnotation].flatMap(DurationText.decode)
         let sourceRanges = Self.sourceRanges(of: service)
         return spec.ports.compactMap { port in
             let name = port.protocol.isEmpty ? "tcp" : port.protocol.rawValue.lowercased()

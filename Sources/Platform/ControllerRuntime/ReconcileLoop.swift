@@ -59,6 +59,16 @@ package struct ReconcileLoop: Sendable {
         try Task.checkCancellation()
     }
 
+    /// Does the same as a `Loop` of this name, which counts as stuck after `timeout` without progress.
+    package func run(
+        _ name: String,
+        timeout: Duration = LoopTable.timeout,
+        with informers: SharedInformers,
+        _ pass: () async throws -> Next
+    ) async throws {
+        try await Loop.run(name, timeout: timeout) { try await self.run(with: informers, pass) }
+    }
+
     /// Runs the informers, and `body` for the phase that their caches stand for, until cancelled. When the phase
     /// changes, `body` is cancelled and run for the next; once it has returned, nothing runs until then.
     package func run<Phase: Equatable & Sendable>(

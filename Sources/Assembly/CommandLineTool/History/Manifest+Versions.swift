@@ -40,8 +40,7 @@ extension Manifest {
     /// Names the first fields in which two versions differ; nil if there are none.
     func summary(from old: JSONValue, to new: JSONValue) -> String? {
         let fields = Self.differences(from: old, to: new, isSecret: self.resource.isSecret)
-        let rest = fields.count > Self.fieldsShown ? ["and \(fields.count - Self.fieldsShown) more"] : []
-        return Cause.clean((fields.prefix(Self.fieldsShown) + rest).joined(separator: ", ")).nonEmpty
+        return Cause.clean(fields.abridged(to: Self.fieldsShown).joined(separator: ", ")).nonEmpty
     }
 
     /// Returns the object with the status and bookkeeping of another version.

@@ -102,7 +102,7 @@ extension Investigation {
                 continue
             }
             // A sleeping workload is well: the next connection wakes it.
-            let wakes = service.metadata.annotations["martlet.io/wake-on-request"] != nil
+            let wakes = service.metadata.annotations[CoreV1.Service.wakeAnnotation] != nil
             if wakes, owner.asDeployment.spec.replicas == 0 { return nil }
             let cause = await self.cause(of: owner)
             // A survey leaves out a DaemonSet that suits no node, and so its Service.

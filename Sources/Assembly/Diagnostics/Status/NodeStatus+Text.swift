@@ -56,7 +56,7 @@ extension NodeStatus {
             ("OCI runtime", self.ociRuntime.map { [$0] } ?? []),
             ("bundle", self.host.bundle.map { [$0] } ?? []),
             ("nodes", TextColumns(rows: nodes).lines + (self.nodes.count > Self.nodesMax ? [total] : [])),
-            ("sleeping", self.sleepingLines),
+            ("sleeping", (self.sleeping ?? []).abridged(to: Self.sleepingMax)),
             ("published", TextColumns(rows: ports).lines),
             ("certificates", [false, true].compactMap(self.firstExpiry)),
             ("manifests", TextColumns(rows: manifests).lines),
@@ -71,19 +71,15 @@ extension NodeStatus {
     }
 
     private var checkedRows: [[String]] {
-        let rows = (self.trials ?? []).map {
-            ["\($0.outcome.symbol) \($0.name)", $0.outcome == .failed ? "" : $0.detail]
-        }
-        guard let loops = self.loops else { return rows }
-        guard !loops.isEmpty else { return [["- loops", "none has reported yet"]] + rows }
-        let stuck = loops.count(where: \.isStuck)
-        return [stuck == 0 ? ["✓ loops", "none of \(loops.count) is stuck"] : ["✗ loops", ""]] + rows
+        let trials = (self.loops.map { [Self.trial(of: $0)] } ?? []) + (self.trials ?? [])
+        return trials.map { ["\($0.outcome.symbol) \($0.name)", $0.outcome == .failed ? "" : $0.detail] }
     }
 
-    private var sleepingLines: [String] {
-        let names = self.sleeping ?? []
-        let rest = names.count - Self.sleepingMax
-        return Array(names.prefix(Self.sleepingMax)) + (rest > 0 ? ["and \(rest) more"] : [])
+    private static func trial(of loops: [LoopHealth]) -> Trial {
+        guard !loops.isEmpty else { return Trial("loops", skipped: "none has reported yet") }
+        var trial = Trial("loops", "none of \(loops.count) is stuck", finding: nil)
+        if loops.contains(where: \.isStuck) { trial.outcome = .failed }
+        return trial
     }
 
     private static func row(_ member: SurveyedMember) -> [String] {

@@ -8,10 +8,10 @@ struct RequiredWebhook: Sendable {
     let configuration: String
     let service: ObjectKey
 
-    private init?(_ name: String, in configuration: String, calling target: AdmissionRegistrationV1.WebhookClientConfig)
-    {
-        guard let service = target.service else { return nil }
-        self.name = name
+    private init?(_ webhook: some Webhook, in configuration: String) {
+        guard webhook.failurePolicy != .ignore, !webhook.rules.isEmpty, let service = webhook.clientConfig.service
+        else { return nil }
+        self.name = webhook.name
         self.configuration = configuration
         self.service = ObjectKey(namespace: service.namespace, name: service.name)
     }
@@ -20,18 +20,14 @@ struct RequiredWebhook: Sendable {
     static func list(with client: KubernetesClient) async throws -> [RequiredWebhook] {
         let mutating = try await client.list(AdmissionRegistrationV1.MutatingWebhookConfiguration.self).items
         let validating = try await client.list(AdmissionRegistrationV1.ValidatingWebhookConfiguration.self).items
-        var all: [RequiredWebhook?] = []
-        for object in mutating {
-            let title = "mutatingwebhookconfiguration/\(object.metadata.name)"
-            let required = object.webhooks.filter { $0.failurePolicy != .ignore && !$0.rules.isEmpty }
-            all += required.map { Self($0.name, in: title, calling: $0.clientConfig) }
-        }
-        for object in validating {
-            let title = "validatingwebhookconfiguration/\(object.metadata.name)"
-            let required = object.webhooks.filter { $0.failurePolicy != .ignore && !$0.rules.isEmpty }
-            all += required.map { Self($0.name, in: title, calling: $0.clientConfig) }
-        }
-        return all.compactMap(\.self)
+        return mutating.flatMap { Self.required($0.webhooks, in: "mutatingwebhookconfiguration/\($0.metadata.name)") }
+            + validating.flatMap {
+                Self.required($0.webhooks, in: "validatingwebhookconfiguration/\($0.metadata.name)")
+            }
+    }
+
+    private static func required(_ webhooks: [some Webhook], in configuration: String) -> [RequiredWebhook] {
+        webhooks.compactMap { Self($0, in: configuration) }
     }
 
     /// Returns the finding about webhooks that cannot be called for the same reason.
@@ -46,3 +42,14 @@ struct RequiredWebhook: Sendable {
         )
     }
 }
+
+/// The fields that mutating and validating webhooks share.
+private protocol Webhook {
+    var name: String { get }
+    var clientConfig: AdmissionRegistrationV1.WebhookClientConfig { get }
+    var failurePolicy: AdmissionRegistrationV1.FailurePolicy? { get }
+    var rules: [AdmissionRegistrationV1.RuleWithOperations] { get }
+}
+
+extension AdmissionRegistrationV1.MutatingWebhook: Webhook {}
+extension AdmissionRegistrationV1.ValidatingWebhook: Webhook {}

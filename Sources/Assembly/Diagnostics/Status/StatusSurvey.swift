@@ -98,11 +98,11 @@ package struct StatusSurvey: Sendable {
 
     /// - Returns: nil if the API or the node is not ready, since the trials would then only show the effects of that.
     private func trials(after status: NodeStatus) async -> [Trial]? {
-        guard status.apiFailure == nil, status.isReady,
-            let client = try? KubernetesClient(self.node.clientConfiguration(), logger: self.node.logger)
-        else { return nil }
-        let trials = StatusTrials(options: self.options, client: client, startedAt: status.startedAt ?? 0)
-        return try? await client.shutdown { await trials.run() }
+        guard status.apiFailure == nil, status.isReady else { return nil }
+        let trials = try? await self.node.askAPI(within: StatusTrials.timeout * 2) { [options] client in
+            await StatusTrials(options: options, client: client, startedAt: status.startedAt ?? 0).run()
+        }
+        return trials ?? [Trial("trials", finding: Self.unchecked)]
     }
 
     /// Returns the findings for which each component asks the API; nil for one that has had no answer.

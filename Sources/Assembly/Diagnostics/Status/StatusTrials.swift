@@ -1,5 +1,4 @@
 internal import Blocking
-internal import Controllers
 internal import Core
 internal import KubernetesAPI
 internal import KubernetesClient
@@ -7,7 +6,7 @@ internal import KubernetesClient
 /// The things that `martlet status` tries before it says that all is well. None of them leaves anything behind.
 struct StatusTrials: Sendable {
     /// The time that a trial may take. The API has just answered, so only a fault makes a status wait for so long.
-    private static let timeout = Duration.seconds(10)
+    static let timeout = Duration.seconds(10)
 
     let options: ClusterOptions
     let client: KubernetesClient
@@ -119,7 +118,7 @@ struct StatusTrials: Sendable {
         } catch let error as StatusError where error.isNotFound {
             return "does not exist"
         }
-        let wakes = service.metadata.annotations[SleepController.markAnnotation] != nil
+        let wakes = service.metadata.annotations[CoreV1.Service.wakeAnnotation] != nil
         if wakes || service.spec.type == .externalName { return nil }
         let selection = ListOptions(labelSelector: "\(DiscoveryV1.EndpointSlice.serviceNameLabel)=\(key.name)")
         let slices = try await self.client.list(DiscoveryV1.EndpointSlice.self, namespace: key.namespace, selection)
@@ -193,13 +192,5 @@ struct StatusTrials: Sendable {
 
     private func finding(of probe: NetworkProbe, _ what: String) async -> Finding? {
         await probe.failure(from: nil, timeout: Self.timeout).map { Self.finding(what, cause: $0) }
-    }
-}
-
-extension [String] {
-    /// The first few names, and the number of the others: `a, b, c, d, e and 7 more`.
-    var abridged: String {
-        let shown = self.prefix(5)
-        return shown.joined(separator: ", ") + (self.count > shown.count ? " and \(self.count - shown.count) more" : "")
     }
 }

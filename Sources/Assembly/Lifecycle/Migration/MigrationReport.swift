@@ -33,9 +33,8 @@ struct MigrationReport {
 
     /// One indented line for each of the first few problems.
     static func list(_ problems: [StoreSurvey.Problem]) -> String {
-        let lines = problems.prefix(Self.namedMax).map { "\(String(decoding: $0.key, as: UTF8.self)): \($0.reason)" }
-        let more = problems.count > Self.namedMax ? ["and \(problems.count - Self.namedMax) more"] : []
-        return (lines + more).map { "\n      \($0)" }.joined()
+        let lines = problems.map { "\(String(decoding: $0.key, as: UTF8.self)): \($0.reason)" }
+        return lines.abridged(to: Self.namedMax).map { "\n      \($0)" }.joined()
     }
 
     private func nodeRemarks(_ options: ClusterOptions) -> [String] {

@@ -38,12 +38,12 @@ package struct NodeQuestions: Sendable {
         return configuration
     }
 
-    package func askAPI<Answer: Sendable>(_ body: @escaping @Sendable (KubernetesClient) async throws -> Answer)
-        async throws
-        -> Answer
-    {
+    package func askAPI<Answer: Sendable>(
+        within limit: Duration = probeTimeLimit,
+        _ body: @escaping @Sendable (KubernetesClient) async throws -> Answer
+    ) async throws -> Answer {
         let client = try KubernetesClient(self.clientConfiguration(), logger: self.logger)
-        return try await client.shutdown { try await withTimeLimit { try await body(client) } }
+        return try await client.shutdown { try await withTimeLimit(limit) { try await body(client) } }
     }
 
     package func askRuntime<Answer: Sendable>(_ body: @escaping @Sendable (GRPCClient) async throws -> Answer)

@@ -1,6 +1,5 @@
 package import Core
-internal import FoundationEssentials
-internal import Linux
+internal import Runtime
 
 /// The health of a node's loops, in a file of the state directory. The supervisor writes it for `martlet status`.
 package struct LoopRecord: Sendable {
@@ -9,12 +8,8 @@ package struct LoopRecord: Sendable {
     package init(_ layout: ClusterLayout) { self.path = "\(layout.health).loops.json" }
 
     /// The recorded loops; none if the record is missing or damaged.
-    package var loops: [LoopHealth] {
-        (try? JSONDecoder().decode([LoopHealth].self, from: Data(Files.read(self.path)))) ?? []
-    }
+    package var loops: [LoopHealth] { (try? JSONFile.read([LoopHealth].self, at: self.path)) ?? [] }
 
     /// Replaces the record.
-    package func write(_ loops: [LoopHealth]) throws {
-        try Files.replace(self.path, with: Array(try JSONEncoder().encode(loops)), durable: false)
-    }
+    package func write(_ loops: [LoopHealth]) throws { try JSONFile.write(loops, to: self.path, durable: false) }
 }

@@ -154,17 +154,15 @@ package final class ProcessSupervisor {
     /// Writes the record of the loops if it has changed. A process that hangs cannot report its own.
     private func recordLoops() {
         let now = self.clock.now()
+        let obstacle = "the process hangs, and is restarted after \(Watchdog.timeoutSeconds) s"
         let hung = self.running.values.compactMap { process in
             process.watchdog.silence.map {
-                let obstacle = "the process hangs, and is restarted after \(Watchdog.timeoutSeconds) s"
-                return LoopHealth(
-                    name: process.role.processName,
-                    stuckSince: (now - $0).secondsSinceEpoch,
-                    obstacle: obstacle
-                )
+                LoopHealth(name: process.role.processName, stuckSince: (now - $0).secondsSinceEpoch, obstacle: obstacle)
             }
         }
-        if hung != self.board.supervisor.loops { self.board.supervisor.publish(loops: hung) }
+        if Set(hung.map(\.name)) != Set(self.board.supervisor.loops.map(\.name)) {
+            self.board.supervisor.publish(loops: hung)
+        }
         let versions = [self.board.supervisor.loopsVersion] + self.roles.map { self.board[$0].loopsVersion }
         // After an error, such as a full disk, the next iteration tries again.
         guard versions != self.recordedLoops, (try? self.loopRecord.write(self.board.loops)) != nil else { return }

@@ -117,9 +117,7 @@ package final class ProcessBoard: Sendable {
 
     /// The loops of all processes, each name with its worst state. The supervisor's stand for the processes that hang.
     package var loops: [LoopHealth] {
-        let all = self.supervisor.loops + ProcessRole.allCases.flatMap { self[$0].loops }
-        var seen: Set<String> = []
-        return (all.filter(\.isStuck) + all).filter { seen.insert($0.name).inserted }
+        (self.supervisor.loops + ProcessRole.allCases.flatMap { self[$0].loops }).worstByName
     }
 
     /// Makes the processes wait for the API server's certificates and readiness again, as they do at the first start.

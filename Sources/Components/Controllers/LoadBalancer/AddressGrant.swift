@@ -63,8 +63,7 @@ struct AddressGrant {
     }
 
     private func condition(after former: MetaV1.Condition?, now: Instant) -> MetaV1.Condition {
-        let untold = self.problems.count - Self.problemsToldMax
-        let problems = self.problems.prefix(Self.problemsToldMax) + (untold > 0 ? ["and \(untold) more"] : [])
+        let problems = self.problems.abridged(to: Self.problemsToldMax)
         var conditions = former.map { [$0] } ?? []
         conditions.set(
             self.source.rawValue,

@@ -29,8 +29,6 @@ package final class SleepController: Controller {
 
     package static let name = "sleep-controller"
 
-    /// The annotation of a Service that tells the proxies and the ingress to hold its connections, with the idle time.
-    package static let markAnnotation = "martlet.io/wake-on-request"
     /// The annotation of a node's Lease that lists the Services in use there. `*` stands for any that are awake.
     private static let reportAnnotation = "martlet.io/services-in-use"
     private static let leaseNamespace = "kube-node-lease"
@@ -84,7 +82,7 @@ package final class SleepController: Controller {
         let services = Watch<Key>(CoreV1.Service.resource, indexes: [LabelIndex.services]) { change, world in
             let keys = [change.old, change.new].compactMap { $0.map(CoreV1.Service.init(underlying:)) }
                 .flatMap { SleepyWorkload.all(behind: $0, world).map(\.key) }
-            guard !keys.isEmpty || change.metadata.annotations[Self.markAnnotation] != nil else { return [] }
+            guard !keys.isEmpty || change.metadata.annotations[CoreV1.Service.wakeAnnotation] != nil else { return [] }
             return [.service(ObjectKey(change.metadata))] + keys
         }
         let leases = Watch<Key>(CoordinationV1.Lease.resource, indexes: [Self.leasesByService]) { change, world in
@@ -120,7 +118,7 @@ package final class SleepController: Controller {
         }
         var result = Reconciliation()
         guard used == nil, !Self.isReported("*", world),
-            services.allSatisfy({ $0.metadata.annotations[Self.markAnnotation] != nil })
+            services.allSatisfy({ $0.metadata.annotations[CoreV1.Service.wakeAnnotation] != nil })
         else {
             result.requeue(at: now + Self.resyncInterval)
             return result
@@ -150,9 +148,9 @@ package final class SleepController: Controller {
     private static func mark(_ key: ObjectKey, _ world: borrowing World) -> Reconciliation {
         guard let service = world.get(CoreV1.Service.self, key) else { return Reconciliation() }
         let mark = SleepyWorkload.all(behind: service, world).compactMap(\.idleTime).min().map(DurationText.rounded)
-        guard mark != service.metadata.annotations[Self.markAnnotation] else { return Reconciliation() }
+        guard mark != service.metadata.annotations[CoreV1.Service.wakeAnnotation] else { return Reconciliation() }
         var annotations = JSONObject()
-        annotations[Self.markAnnotation] = mark.map(JSONValue.string) ?? JSONValue.null
+        annotations[CoreV1.Service.wakeAnnotation] = mark.map(JSONValue.string) ?? JSONValue.null
         return Reconciliation([
             .patchMetadata(service.metadata, in: CoreV1.Service.resource, ["annotations": .object(annotations)])
         ])

@@ -68,14 +68,18 @@ struct RoutingReconciler {
         self.watch(informers, for: loop)
         try await withThrowingTaskGroup(of: Void.self) { [events = self.events] group in
             group.addTask { await events.run() }
-            try await Loop.run("routing") {
-                try await loop.run(with: informers) {
-                    self.hasFailed = false
-                    await self.attempt { try await $0.reportedPass(informers.withWorld { copy $0 }) }
-                    if !self.hasFailed { self.logger.succeeded(to: "reconcile", "routes") }
-                    let pause = self.refusals.isEmpty ? Self.reminderInterval : Self.refusalInterval
-                    return .within(self.hasFailed ? Self.retryInterval : pause)
+            try await loop.run("routing", with: informers) {
+                self.hasFailed = false
+                do {
+                    try await self.pass(informers.withWorld { copy $0 })
+                    self.logger.succeeded(to: "publish routes")
+                } catch {
+                    // A pass throws only if it has published no table. A single object's failure holds up nothing.
+                    self.fail(to: "publish routes", cause: error, holdsUpLoop: true)
                 }
+                if !self.hasFailed { self.logger.succeeded(to: "reconcile routes") }
+                let pause = self.refusals.isEmpty ? Self.reminderInterval : Self.refusalInterval
+                return .within(self.hasFailed ? Self.retryInterval : pause)
             }
         }
     }
@@ -104,8 +108,8 @@ struct RoutingReconciler {
             $1.spec.externalName = $0.spec.externalName
             let sharing = IngressNames.sharingAnnotation
             $1.metadata.annotations[sharing] = $0.metadata.annotations[sharing]
-            guard let mark = $0.metadata.annotations[IngressNames.wakeAnnotation] else { return }
-            $1.metadata.annotations[IngressNames.wakeAnnotation] = mark
+            guard let mark = $0.metadata.annotations[CoreV1.Service.wakeAnnotation] else { return }
+            $1.metadata.annotations[CoreV1.Service.wakeAnnotation] = mark
             $1.spec.clusterIP = $0.spec.clusterIP
         }
         loop.watch(CoreV1.Secret.self, in: informers) { secret, kept in
@@ -132,22 +136,14 @@ struct RoutingReconciler {
         do {
             try await body(&self)
         } catch {
-            self.hasFailed = true
-            let status = error as? StatusError
-            let isRace = status.map { $0.isConflict || $0.isNotFound || $0.isAlreadyExists } ?? Task.isCancelled
-            self.logger.failed(to: "reconcile", "routes", cause: error, logAfter: .seconds(isRace ? 300 : 0))
+            self.fail(to: "reconcile routes", cause: error, holdsUpLoop: false)
         }
     }
 
-    /// A pass throws only if it has published no table. The failed write of a single object holds up nothing.
-    private mutating func reportedPass(_ world: World) async throws {
-        do {
-            try await self.pass(world)
-            Loop.removeObstacle(to: "publish")
-        } catch {
-            Loop.addObstacle(to: "publish") { "failed to publish the routing table: \(error)" }
-            throw error
-        }
+    private mutating func fail(to activity: StaticString, cause: any Error, holdsUpLoop: Bool) {
+        self.hasFailed = true
+        let isRace = (cause as? StatusError).map { $0.isConflict || $0.isNotFound || $0.isAlreadyExists } ?? false
+        self.logger.failed(to: activity, cause: cause, logAfter: .seconds(isRace ? 300 : 0), holdsUpLoop: holdsUpLoop)
     }
 
     private mutating func pass(_ world: World) async throws {

@@ -31,7 +31,7 @@ struct ServiceDirectory {
             ports.guests = HostRequest.Sharing(service.metadata).namespaces
             for port in service.spec.ports where [.unset, .tcp].contains(port.protocol) {
                 var backend = ServiceBackend(namespace: key.namespace, name: key.name, port: port.name)
-                if service.metadata.annotations[IngressNames.wakeAnnotation] != nil {
+                if service.metadata.annotations[CoreV1.Service.wakeAnnotation] != nil {
                     backend.wakeAddress = .init(host: service.spec.clusterIP, port: Int(port.port))
                 }
                 let target = port.targetPort.intVal > 0 ? port.targetPort.intVal : port.port

@@ -122,6 +122,16 @@ enum SecurityProfiles {
         }
     }
 
+    /// True if `runAsNonRoot` applies to a container.
+    static func forbidsRoot(_ container: CoreV1.Container, in pod: CoreV1.Pod) -> Bool {
+        container.securityContext?.runAsNonRoot ?? pod.spec.securityContext?.runAsNonRoot ?? false
+    }
+
+    /// The `runAsUser` that applies to a container; nil if its image decides.
+    static func user(of container: CoreV1.Container, in pod: CoreV1.Pod) -> Int64? {
+        container.securityContext?.runAsUser ?? pod.spec.securityContext?.runAsUser
+    }
+
     /// The reason a container violates `runAsNonRoot`; nil when it does not. `image` supplies the image's user, as
     /// known to the runtime.
     static func rootObjection(
@@ -129,12 +139,10 @@ enum SecurityProfiles {
         in pod: CoreV1.Pod,
         image: CRI.Image?
     ) -> String? {
-        let own = container.securityContext
-        let shared = pod.spec.securityContext
-        guard own?.runAsNonRoot ?? shared?.runAsNonRoot ?? false else { return nil }
+        guard Self.forbidsRoot(container, in: pod) else { return nil }
         let name = "\(pod.metadata.name)_\(pod.metadata.namespace)(\(pod.metadata.uid))"
         let suffix = "(pod: \"\(name)\", container: \(container.name))"
-        if let user = own?.runAsUser ?? shared?.runAsUser {
+        if let user = Self.user(of: container, in: pod) {
             return user == 0 ? "container's runAsUser breaks non-root policy \(suffix)" : nil
         }
         if let image, image.underlying.has(5), image.uid.value != 0 {

@@ -149,14 +149,13 @@ extension PodOperation {
     /// - Parameter reference: the image that the container is made of. Its tag may mean another one by now.
     private func checkUser(of container: CoreV1.Container, image reference: String) async throws {
         let pod = self.pod
-        guard container.securityContext?.runAsNonRoot ?? pod.spec.securityContext?.runAsNonRoot ?? false else { return }
+        guard SecurityProfiles.forbidsRoot(container, in: pod) else { return }
         let image = try await self.cri.imageStatus(reference)
         if let objection = SecurityProfiles.rootObjection(container, in: pod, image: image) {
             throw StartFailure(.config, objection)
         }
         // Linux counts threads, inotify instances and more for each user. A user namespace gives a pod other users.
-        guard pod.spec.hostUsers != false,
-            let user = container.securityContext?.runAsUser ?? pod.spec.securityContext?.runAsUser ?? image?.uid.value,
+        guard pod.spec.hostUsers != false, let user = SecurityProfiles.user(of: container, in: pod) ?? image?.uid.value,
             self.context.configuration.reservedUserIDs.contains(user)
         else { return }
         let remedy = "set another runAsUser, or hostUsers: false"

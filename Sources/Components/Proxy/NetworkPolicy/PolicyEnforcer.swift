@@ -180,7 +180,6 @@ package final class PolicyEnforcer: Sendable {
 
     private func keepTable(_ nft: NftClient) async throws {
         var kernel = KernelTable(nft)
-        let compiler = self.compiler
         var kept: (inputs: Int, sandboxes: Int)?
         var isBridgeFiltered = true
         var reported: Set<String> = []
@@ -194,7 +193,7 @@ package final class PolicyEnforcer: Sendable {
                 let versions = (state.version, sandboxes.version)
                 guard finding != .whole || kept.map({ $0 != versions }) ?? true else { return }
                 var refused: Set<String> = []
-                let table = compiler.table(for: state.inputs, attached: sandboxes.all) { refused.insert($0) }
+                let table = self.compiler.table(for: state.inputs, attached: sandboxes.all) { refused.insert($0) }
                 for namespace in refused.subtracting(reported) { self.reportExcess(in: namespace) }
                 reported = refused
                 try await kernel.put(table)

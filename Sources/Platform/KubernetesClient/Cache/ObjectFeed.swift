@@ -43,8 +43,7 @@ package struct ObjectFeed<Digest: Sendable>: Sendable {
     /// A resource that is not served counts as empty.
     package func run(clock: any WallClock, seed: UInt64, logger: Logger, handle: (Change) -> Void) async throws {
         let cursor = Cursor(self, clock: clock, seed: seed, allowsUnserved: true, logger: logger)
-        let scope = self.scope
-        try await Loop.run(scope.loopName) {
+        try await Loop.run(self.scope.loopName) {
             while true {
                 switch try await cursor.next() {
                 case .listed(let list): handle(.replace(list.items))

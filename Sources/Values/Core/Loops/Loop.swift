@@ -10,7 +10,8 @@ internal import Synchronization
 package final class Loop: Sendable {
     private struct State {
         var progress: LoopProgress
-        var obstacle: (activity: StaticString, text: @Sendable () -> String)?
+        /// One for each activity that gets nowhere, the oldest first.
+        var obstacles: [(activity: String, text: @Sendable () -> String)] = []
         /// True while a test holds the loop up.
         var isStalled = false
     }
@@ -78,30 +79,38 @@ package final class Loop: Sendable {
     /// Reports that the loop gets nowhere, even if it rests, until `removeObstacle` is called for the activity.
     /// - Parameter text: says what it waits for or what fails. It is called only if the loop gets stuck.
     package static func addObstacle(to activity: StaticString, _ text: @escaping @Sendable () -> String) {
-        Self.own?.state.withLock { $0.obstacle = (activity, text) }
+        Self.own?.state.withLock { state in
+            if let place = state.obstacles.firstIndex(where: { $0.activity == activity.description }) {
+                state.obstacles[place].text = text
+            } else {
+                state.obstacles.append((activity.description, text))
+            }
+        }
     }
 
     /// Reports that an activity no longer holds the loop up.
     package static func removeObstacle(to activity: StaticString) {
         Self.own?.state.withLock { state in
-            guard let known = state.obstacle?.activity, known.description == activity.description else { return }
-            state.obstacle = nil
-            state.progress.recover()
+            guard !state.obstacles.isEmpty else { return }
+            state.obstacles.removeAll { $0.activity == activity.description }
+            if state.obstacles.isEmpty { state.progress.recover() }
         }
     }
 
     /// Takes one look at the loop, and returns its health if it is stuck.
     func check(now: Instant) -> LoopHealth? {
         let (progress, obstacle) = self.state.withLock { state in
-            state.progress.check(isHeld: state.isStalled || state.obstacle != nil, now: now)
-            return (state.progress, state.obstacle?.text)
+            state.progress.check(isHeld: state.isStalled || !state.obstacles.isEmpty, now: now)
+            return (state.progress, state.obstacles.first?.text)
         }
         guard let since = progress.stuckSince else { return nil }
         return LoopHealth(name: self.name, stuckSince: since.secondsSinceEpoch, obstacle: obstacle?())
     }
 
-    /// Keeps the loop from its next work, or lets it go on. Only a debug build obeys.
-    func stall(_ isStalled: Bool) { self.state.withLock { $0.isStalled = isStalled } }
+    #if DEBUG
+        /// Keeps the loop from its next work, or lets it go on.
+        func stall(_ isStalled: Bool) { self.state.withLock { $0.isStalled = isStalled } }
+    #endif
 }
 
 extension ThrowingTaskGroup where ChildTaskResult == Void, Failure == any Error {

@@ -15,3 +15,12 @@ package struct LoopHealth: Codable, Hashable, Sendable {
 
     package var isStuck: Bool { self.stuckSince != nil }
 }
+
+extension [LoopHealth] {
+    /// Each name once, in order, with its worst state: that of the loop that has been stuck for longest.
+    package var worstByName: [LoopHealth] {
+        let named = self.map { ($0.name, $0) }
+        let worst = Dictionary(named) { $1.stuckSince ?? .max < $0.stuckSince ?? .max ? $1 : $0 }
+        return worst.values.sorted { $0.name < $1.name }
+    }
+}

@@ -18,7 +18,7 @@ struct LoopProgress: Sendable {
 
     mutating func advance() { self.hasAdvanced = true }
 
-    /// Records the end of an obstacle, which is progress even if the next one comes before a check.
+    /// Records the end of the last obstacle, which is progress even if the next one comes before a check.
     mutating func recover() { self.hasRecovered = true }
 
     mutating func beginRest() { self.isResting = true }

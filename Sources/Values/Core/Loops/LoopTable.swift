@@ -6,8 +6,8 @@ internal import Synchronization
 package final class LoopTable: Sendable {
     private struct State {
         var loops: [ObjectIdentifier: Loop] = [:]
-        /// True if the last report is out of date even if no loop is stuck.
-        var hasChanged = true
+        /// The stuck loops of the last report; nil if a loop has begun or ended since.
+        var reportedStuck: [LoopHealth]?
     }
 
     /// The time between two checks.
@@ -31,37 +31,39 @@ package final class LoopTable: Sendable {
     private func set(_ value: Loop?, for loop: Loop) {
         self.state.withLock { state in
             state.loops[ObjectIdentifier(loop)] = value
-            if loop.isLasting { state.hasChanged = true }
+            if loop.isLasting { state.reportedStuck = nil }
         }
     }
 
     /// Takes one look at every loop, as is due every `interval`.
-    /// - Returns: the loops by name, each name with its worst state; nil if all is as well as at the last call.
+    /// - Returns: the loops by name, each name with its worst state; nil if nothing has changed since the last call.
     package func check(now: Instant) -> [LoopHealth]? {
         let loops = self.state.withLock { Array($0.loops.values) }
         return self.report(stuck: loops.compactMap { $0.check(now: now) })
     }
 
-    /// A fail point for tests: holds up the loops of one name, and lets all others go on. Time passes only for the
-    /// former, and so fast that they are stuck at once.
-    package func check(stalling name: String, now: Instant) -> [LoopHealth]? {
-        var stuck: [LoopHealth] = []
-        for loop in self.state.withLock({ Array($0.loops.values) }) {
-            loop.stall(loop.name == name)
-            guard loop.name == name else { continue }
-            let checks = 0...Int(Self.longTimeout / Self.interval) + 1
-            stuck += checks.compactMap { _ in loop.check(now: now) }.prefix(1)
+    #if DEBUG
+        /// A fail point for tests: holds up the loops of one name, and lets all others go on. Time passes only for
+        /// the former, and so fast that they are stuck at once.
+        package func check(stalling name: String, now: Instant) -> [LoopHealth]? {
+            var stuck: [LoopHealth] = []
+            for loop in self.state.withLock({ Array($0.loops.values) }) {
+                loop.stall(loop.name == name)
+                guard loop.name == name else { continue }
+                let checks = 0...Int(Self.longTimeout / Self.interval) + 1
+                stuck += checks.compactMap { _ in loop.check(now: now) }.prefix(1)
+            }
+            return self.report(stuck: stuck)
         }
-        return self.report(stuck: stuck)
-    }
+    #endif
 
     private func report(stuck: [LoopHealth]) -> [LoopHealth]? {
+        let stuck = stuck.worstByName
         let loops = self.state.withLock { state -> [Loop]? in
-            defer { state.hasChanged = !stuck.isEmpty }
-            return state.hasChanged || !stuck.isEmpty ? state.loops.values.filter(\.isLasting) : nil
+            guard state.reportedStuck != stuck else { return nil }
+            state.reportedStuck = stuck
+            return state.loops.values.filter(\.isLasting)
         }
-        guard let loops else { return nil }
-        let all = stuck.sorted { $0.stuckSince ?? 0 < $1.stuckSince ?? 0 } + loops.map { LoopHealth(name: $0.name) }
-        return Dictionary(all.map { ($0.name, $0) }) { first, _ in first }.values.sorted { $0.name < $1.name }
+        return loops.map { (stuck + $0.map { LoopHealth(name: $0.name) }).worstByName }
     }
 }

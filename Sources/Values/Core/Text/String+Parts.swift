@@ -27,4 +27,18 @@ extension [String] {
         var known = TextSet()
         return self.filter { known.insert($0).inserted }
     }
+
+    /// The first five names in a line, and the number of the others: `a, b, c, d, e and 7 more`.
+    package var abridged: String { self.abridgedLine(to: 5) }
+
+    /// Returns at most `count` items, followed by one such as `and 7 more` if there are others.
+    package func abridged(to count: Int) -> [String] {
+        self.prefix(count) + (self.count > count ? ["and \(self.count - count) more"] : [])
+    }
+
+    /// Returns at most `count` names in a line, and the number of the others: `a, b and 7 more`.
+    package func abridgedLine(to count: Int) -> String {
+        let items = self.abridged(to: count)
+        return ([items.prefix(count).joined(separator: ", ")] + items.dropFirst(count)).joined(separator: " ")
+    }
 }

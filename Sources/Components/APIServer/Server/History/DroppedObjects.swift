@@ -39,9 +39,7 @@ struct DroppedObjects: CustomStringConvertible {
     /// For example "configmaps shop/a, shop/b and 3 more".
     var description: String {
         guard !self.names.isEmpty else { return "some \(self.resource) that may match" }
-        let rest = self.names.count - Self.namedMax
-        let list = self.names.prefix(Self.namedMax).joined(separator: ", ")
-        return "\(self.resource) \(list)" + (rest > 0 ? " and \(rest) more" : "")
+        return "\(self.resource) \(self.names.abridgedLine(to: Self.namedMax))"
     }
 
     var json: JSONValue { .array(self.names.map(JSONValue.string)) }
