@@ -49,6 +49,8 @@ struct HAProxyDriver {
     private(set) var omissions: [String] = []
     /// The reason why the last `apply` has replaced a running HAProxy; nil if it has not.
     private(set) var replacement: String?
+    /// True from the time that HAProxy is seen to serve until it is started again or told to stop.
+    private var hasServed = false
     /// The servers that a worker has last been given; nil after a failure.
     private var applied: (status: Status, servers: ServerPlan, time: Instant)?
 
@@ -82,7 +84,7 @@ struct HAProxyDriver {
         } catch {
             self.applied = nil
             // On a full disk the last configuration is better than none.
-            if !table.ports.isEmpty, !Task.isCancelled, !self.process.isRunning { try? await self.process.start() }
+            if !table.ports.isEmpty, !Task.isCancelled, !self.process.isRunning { try? await self.start() }
             throw error
         }
     }
@@ -123,7 +125,10 @@ struct HAProxyDriver {
             configuration = try await self.render(table)
         }
         self.heldPorts = []
-        guard configuration.listens else { return try await self.process.stop() }
+        guard configuration.listens else {
+            self.hasServed = false
+            return try await self.process.stop()
+        }
         // A reload cannot change the master's user. The ports stay open until the new configuration has been checked.
         if running != nil, try await offloaded({ [process] in process.runsAsAnotherUser }) {
             try await self.replace(because: "haproxy was started as another user")
@@ -133,6 +138,7 @@ struct HAProxyDriver {
 
     /// Records that HAProxy runs the rendered configuration.
     private mutating func note(_ status: Status, has servers: ServerPlan) {
+        self.hasServed = true
         self.applied = (status, servers, self.clock.steady())
         self.acceptedPEMs = Set(self.rendered?.table.keyPairs.map(\.value) ?? [])
         self.heldPorts = Set(self.rendered?.table.ports.map(\.number) ?? [])
@@ -158,14 +164,21 @@ struct HAProxyDriver {
     }
 
     /// Starts or reloads HAProxy, and waits until it runs the installed configuration.
-    private func load(digest: String) async throws -> Status {
+    private mutating func load(digest: String) async throws -> Status {
         let former = self.process.isRunning ? try await self.wait { _ in true } : nil
-        if former == nil { try await self.process.start() } else { try await self.process.reload() }
+        if former == nil { try await self.start() } else { try await self.process.reload() }
         let status = try await self.wait { $0 != former }
         guard status.digest == digest, status.worker != former?.worker else {
             throw IngressError("haproxy has failed to reload, and goes on with its former configuration")
         }
         return status
+    }
+
+    /// Starts HAProxy. The former one may have ended at any step of a pass, so that is noted here.
+    private mutating func start() async throws {
+        if self.hasServed { self.replacement = self.replacement ?? "haproxy has ended" }
+        self.hasServed = false
+        try await self.process.start()
     }
 
     private mutating func replace(because reason: String) async throws {
@@ -177,12 +190,7 @@ struct HAProxyDriver {
 
     /// Returns nil if HAProxy is not running. One that cannot be asked is killed.
     private mutating func runningStatus() async throws -> Status? {
-        guard self.process.isRunning else {
-            if self.applied != nil, !self.heldPorts.isEmpty {
-                self.replacement = self.replacement ?? "haproxy has ended"
-            }
-            return nil
-        }
+        guard self.process.isRunning else { return nil }
         do {
             return try await self.wait { _ in true }
         } catch let error as IngressError {
