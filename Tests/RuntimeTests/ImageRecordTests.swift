@@ -1,5 +1,6 @@
 import Core
 import Linux
+import Synchronization
 import Testing
 
 @testable import Runtime
@@ -27,8 +28,8 @@ import Testing
         /// Two imported images, by ID.
         let images: [ImageRecord]
 
-        var record: String { "\(self.paths.records)/\(ImagePaths.recordName(self.images[0].id))" }
-        var spare: String { "\(self.paths.spares)/\(ImagePaths.recordName(self.images[0].id))" }
+        var record: String { "\(self.paths.records)/\(ImagePaths.recordName(self.images[0]))" }
+        var spare: String { "\(self.paths.spares)/\(ImagePaths.recordName(self.images[0]))" }
 
         /// Opens the store as a node does that starts.
         func restart() throws -> ImageStore {
@@ -96,6 +97,29 @@ import Testing
             #expect(try scene.restart().list().map(\.id) == scene.images.map(\.id))
             #expect(!Files.exists(scene.paths.formerIndex))
         }
+    }
+
+    @Test func twinsChangeNothingInAnImport() async throws {
+        let scene = try await ImageScene()
+        let node = try await scene.node("own")
+        let image = ImageScene.Image(version: 1)
+        try await scene.add(image, as: "app:1", to: node)
+        let imported = try #require(try node.store.firstRecord("\(scene.host)/app:1"))
+        for number in 0..<10 {
+            scene.registry.image.withLock { $0 = image.twin(layer: Array("text \(number)".utf8)) }
+            #expect(try await scene.pull("twin:\(number)", on: node) == image.id)
+        }
+        try await scene.pull("app:1", on: node, always: true)
+        #expect(!scene.takeSent().contains("layer"))
+        scene.registry.image.withLock { $0 = nil }
+        #expect(try await scene.pull("twin:9", on: scene.node("other"), beside: [node]) == image.id)
+        let store = try Scene(paths: node.store.paths, images: []).restart()
+        #expect(try store.firstRecord("\(scene.host)/app:1") == imported)
+        #expect(store.hasContent(of: imported))
+        let names = ["app:1"] + [0, 1, 2, 3, 6, 7, 8, 9].map { "twin:\($0)" }
+        #expect(try store.list().map(\.tags) == [names.map { "\(scene.host)/\($0)" }])
+        try store.remove(image.id.description, layersInUse: [])
+        #expect(try Files.names(in: store.paths.records) + Files.names(in: store.paths.blobs) == [])
     }
 
     @Test func aLostLayerIsUnpackedAgainAndADamagedConfigurationIsRemoved() async throws {

@@ -13,22 +13,31 @@ import Transport
 final class ImageScene {
     /// An image with one layer, which has no files so that it can be unpacked without privileges.
     struct Image {
-        let layer: [UInt8]
+        private(set) var layer: [UInt8]
         let config: [UInt8]
-        let manifest: [UInt8]
 
         /// - Parameter blob: the bytes that the manifest lists in the place of the layer that the configuration names.
         init(version: Int, blob: [UInt8]? = nil) {
-            func descriptor(_ bytes: [UInt8]) -> String {
-                #"{"digest":"\#(ImageDigest(of: bytes))","size":\#(bytes.count)}"#
-            }
             let content = [UInt8](repeating: 0, count: (600 + version) << 10)
             self.layer = blob ?? content
             let rootfs = #"{"diff_ids":["\#(ImageDigest(of: content))"]}"#
             self.config = Array(#"{"author":"\#(ImageDigest(of: self.layer))","rootfs":\#(rootfs)}"#.utf8)
+        }
+
+        /// Returns an image with this configuration, whose manifest lists other bytes as the layer.
+        func twin(layer: [UInt8]) -> Image {
+            var twin = self
+            twin.layer = layer
+            return twin
+        }
+
+        var manifest: [UInt8] {
+            func descriptor(_ bytes: [UInt8]) -> String {
+                #"{"digest":"\#(ImageDigest(of: bytes))","size":\#(bytes.count)}"#
+            }
             let config = descriptor(self.config)
             let layer = descriptor(self.layer)
-            self.manifest = Array(#"{"schemaVersion":2,"config":\#(config),"layers":[\#(layer)]}"#.utf8)
+            return Array(#"{"schemaVersion":2,"config":\#(config),"layers":[\#(layer)]}"#.utf8)
         }
 
         var id: ImageDigest { ImageDigest(of: self.config) }

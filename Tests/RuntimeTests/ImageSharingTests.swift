@@ -128,11 +128,12 @@ import Transport
         await connection.shutdown()
     }
 
-    @Test func anAnonymousPullDoesNotMakeAPrivateImagePublic() async throws {
+    @Test(arguments: [false, true]) func anAnonymousPullDoesNotMakeAPrivateImagePublic(isTwin: Bool) async throws {
         let scene = try await ImageScene()
         let node = try await scene.node("own")
         scene.registry.image.withLock { $0 = self.old }
         try await scene.pull("private:1", on: node, credentials: ImageScene.credentials)
+        if isTwin { scene.registry.image.withLock { $0 = self.old.twin(layer: [1]) } }
         try await scene.pull("app:1", on: node)
         #expect(try node.store.list().first?.privateBlobs.contains(self.old.id) == true)
     }

@@ -134,7 +134,7 @@ struct ImageCommand: AsyncParsableCommand {
 
         func run() async throws {
             let stores = try self.flags.stores()
-            guard let found = try stores.compactMap({ try $0.find(self.image) }).first else {
+            guard let found = try stores.compactMap({ try $0.firstRecord(self.image) }).first else {
                 throw BootstrapError(.file, "no image \(self.image)")
             }
             for store in stores where store.hasContent(of: found) {

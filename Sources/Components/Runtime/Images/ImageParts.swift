@@ -5,6 +5,8 @@ struct ImageParts {
     /// The configuration's `User`.
     let user: String
     let layers: [LayerStore.Layer]
+    /// False for a pulled twin, which uses the layers that were unpacked for its image's first manifest.
+    var hasLayerBlobs = true
 
     /// Has the documents inspected, and compares them. Blocks.
     /// - Parameter manifest: the manifest with that digest, if it has been inspected already.
@@ -31,5 +33,5 @@ struct ImageParts {
     }
 
     /// Digests of all content.
-    var blobs: [ImageDigest] { [self.manifest, self.config] + self.layers.map(\.blob) }
+    var blobs: [ImageDigest] { [self.manifest, self.config] + (self.hasLayerBlobs ? self.layers.map(\.blob) : []) }
 }

@@ -31,9 +31,12 @@ struct ImagePaths: Sendable {
     var records: String { self.root + "/records" }
     /// The directory of their spare copies.
     var spares: String { self.root + "/spares" }
-    static func recordName(_ id: ImageDigest) -> String { id.hex + ".json" }
+    /// `ID.json` for an image's first manifest, which is all that earlier versions read, and `ID.2.json` for a twin.
+    static func recordName(_ record: ImageRecord) -> String {
+        record.id.hex + (record.twinNumber.map { ".\($0)" } ?? "") + ".json"
+    }
     static func id(ofRecord name: String) -> ImageDigest? {
-        name.hasSuffix(".json") ? ImageDigest("sha256:\(name.dropLast(5))") : nil
+        name.hasSuffix(".json") ? ImageDigest("sha256:\(name.prefix { $0 != "." })") : nil
     }
     /// An empty file that readers make and that every change of the records removes, which needs no space.
     var stamp: String { self.root + "/stamp" }

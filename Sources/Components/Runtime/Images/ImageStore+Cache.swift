@@ -16,11 +16,11 @@ extension ImageStore {
         let atWork = try self.beginIngest()
         defer { withExtendedLifetime(atWork) {} }
         // A kubelet lets any pod use an image that it has not pulled itself, even one that needs a pull Secret.
-        let images = try ImageRecordFiles(paths: model).survey().index.images.filter { $0.sharedNames != nil }
+        let images = try ImageRecordFiles(paths: model).survey().index.records.filter { $0.sharedNames != nil }
         for directory in [self.paths.spares, self.paths.records] {
             try Files.makeDirectories(directory)
             for image in images {
-                try JSONFile.write(image, to: "\(directory)/\(ImagePaths.recordName(image.id))", durable: false)
+                try JSONFile.write(image, to: "\(directory)/\(ImagePaths.recordName(image))", durable: false)
             }
         }
         try Files.remove(self.paths.stamp)

@@ -148,16 +148,20 @@ extension ImageStore {
         guard let config = manifest.config, let layers = manifest.layers else {
             throw RuntimeError(.corrupt, "\(reference): manifest \(digest) has no configuration or no layers")
         }
-        try self.checkRoom(for: [config] + layers)
-        await sources.peers?.locate(Set(([config] + layers).map(\.digest).filter { !self.content.contains($0) }))
+        let isTwin = try self.hasImage(config.digest, besides: digest)
+        let blobs = isTwin ? [] : [config] + layers
+        try self.checkRoom(for: blobs)
+        await sources.peers?.locate(Set(blobs.map(\.digest).filter { !self.content.contains($0) }))
         _ = try await self.fetch(config, sources)
         let inner = digest
         let tags = reference.tagged.map { [$0] } ?? []
         let parts = try await BlockingWork.run { [manifest] in
-            try ImageParts(manifest: inner, known: manifest, in: self.content, inspector: sources.inspector)
+            var parts = try ImageParts(manifest: inner, known: manifest, in: self.content, inspector: sources.inspector)
+            parts.hasLayerBlobs = !isTwin
+            return parts
         }
         async let _ = Self.stop(sources.inspector)
-        let wanted = Array(zip(layers, parts.layers))
+        let wanted = parts.hasLayerBlobs ? Array(zip(layers, parts.layers)) : []
         try await withThrowingTaskGroup(of: Void.self) { group in
             for position in wanted.indices {
                 if position >= Self.layersAtATime { try await group.next() }
@@ -174,6 +178,13 @@ extension ImageStore {
                 origin: origin
             )
         }
+    }
+
+    /// True if the store has the whole image by another manifest. The layers of a twin are not fetched: nothing would
+    /// check them, and no garbage collection could remove them while the image is pinned or in use.
+    private func hasImage(_ id: ImageDigest, besides manifest: ImageDigest) throws -> Bool {
+        guard let first = try self.firstRecord(id.description), first.id == id else { return false }
+        return first.manifest != manifest && self.hasContent(of: first)
     }
 
     private func manifest(_ digest: ImageDigest, _ sources: Sources) async throws -> ImageManifest {

@@ -26,7 +26,11 @@ extension ImageStore {
     ) throws -> ImageRecord {
         for layer in parts.layers { try self.layers.unpack(layer) }
         let name = SharedImageName(digest: indexDigest ?? parts.manifest, isOriginal: origin != .node)
-        let names = Dictionary((tags + digests).map { ($0, name) }) { first, _ in first }
+        var names = Dictionary((tags + digests).map { ($0, name) }) { first, _ in first }
+        // For a twin's tags, other nodes get the manifest whose layers this one can give them.
+        if !parts.hasLayerBlobs, let first = try self.firstRecord(parts.config.description) {
+            for tag in tags { names[tag]?.digest = first.manifest }
+        }
         var record = try self.makeRecord(of: parts)
         record.tags = tags.distinct
         record.digests = digests

@@ -69,6 +69,9 @@ package final class ImageStore: Sendable {
     /// The image that a name, a digest or an id means.
     package func find(_ text: String) throws -> ImageRecord? { try self.index().find(text) }
 
+    /// The same image without the names and blobs of its twins, which may lack their layers' blobs.
+    package func firstRecord(_ text: String) throws -> ImageRecord? { try self.index().firstRecord(text) }
+
     /// The image that a container mounts as a volume; nil where the mount is of something else.
     func find(volume mount: CRI.Mount) throws -> ImageRecord? {
         let name = mount.image.image
@@ -202,7 +205,7 @@ package final class ImageStore: Sendable {
         // Only `pruneCache` knows what the other stores of a cache need.
         guard self.paths.cache == nil else { return }
         try self.change { index in
-            let images = index.images + others
+            let images = index.records + others
             let blobs = Set(images.flatMap(\.blobs).map(\.hex))
             let layers = Set(images.flatMap(\.layers)).union(layersInUse).union(try self.mountedLayers())
             for name in try Files.names(in: self.paths.blobs) where !blobs.contains(name) {

@@ -9,8 +9,10 @@ enum ImageLimits {
     static let manifestsMax = 4096
     /// The number of indexes that lead to a manifest.
     static let indexesMax = 4
-    /// The number of tags of an image, and that of its digests.
+    /// The number of tags of a manifest, and that of its digests.
     static let namesMax = 256
+    /// The number of pulled manifests that are kept for one configuration.
+    static let twinsMax = 8
     /// The length of an image's name, a media type, a part of a platform, a user or a signal.
     static let nameBytesMax = 1024
     /// `PATH_MAX`.

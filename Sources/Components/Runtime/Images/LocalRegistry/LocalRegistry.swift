@@ -99,7 +99,7 @@ package struct LocalRegistry: HTTPHandler {
     /// private images, whose digests are no secret.
     private func checkWasPushed(_ digest: ImageDigest) throws {
         if self.uploads.hasReceived(digest) { return }
-        guard try self.store.index().images.contains(where: { $0.pushedBlobs?.contains(digest) == true }) else {
+        guard try self.store.index().records.contains(where: { $0.pushedBlobs?.contains(digest) == true }) else {
             throw RuntimeError(.notFound, "\(digest) has not been pushed")
         }
     }

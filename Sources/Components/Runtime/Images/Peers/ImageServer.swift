@@ -43,7 +43,7 @@ package struct ImageServer: Sendable {
     private func answer(_ search: ImageSearch, from node: String) throws -> ImageSearch.Answer {
         var answer = ImageSearch.Answer()
         if let name = search.name, search.platform.runs(on: .current) {
-            answer.name = try self.store.index().images.lazy.compactMap { $0.sharedNames?[name] }.first
+            answer.name = try self.store.index().records.lazy.compactMap { $0.sharedNames?[name] }.first
         }
         guard !search.keys.isEmpty else { return answer }
         let blobs = try self.blobs(for: node)

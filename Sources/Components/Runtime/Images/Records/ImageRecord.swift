@@ -1,4 +1,4 @@
-/// An image that is complete: content, unpacked layers and names.
+/// One manifest of an image that is complete: content, unpacked layers and names.
 package struct ImageRecord: Codable, Sendable, Hashable {
     /// The digest of the configuration, which CRI calls the image's id.
     package var id: ImageDigest
@@ -22,6 +22,8 @@ package struct ImageRecord: Codable, Sendable, Hashable {
     var sharedNames: [String: SharedImageName]?
     /// The blobs that were pushed to the local registry, which gives out no others; nil if there never were any.
     var pushedBlobs: [ImageDigest]?
+    /// Its place among the manifests with this ID, by their arrival; nil for the first.
+    var twinNumber: Int?
 
     /// The blobs that no other node may fetch: a private image's documents, whose digests the API shows, and which
     /// lead to all the rest.
@@ -33,7 +35,7 @@ package struct ImageRecord: Codable, Sendable, Hashable {
     /// True if the record was rebuilt from the image's content, which does not tell its names.
     package var hasLostItsNames: Bool { self.tags.isEmpty && self.digests.isEmpty && !self.isPinned }
 
-    /// The number of blobs that are kept for an image, whose layers can be compressed in any number of ways.
+    /// The number of blobs that are kept for a manifest, to which any number of indexes can lead.
     private static let blobsMax = 4 * ImageLimits.layersMax
 
     /// Throws unless the record is small and well-formed.
@@ -48,14 +50,22 @@ package struct ImageRecord: Codable, Sendable, Hashable {
         }
     }
 
+    /// Adds the names and blobs of another record of the same image.
+    mutating func absorb(_ other: ImageRecord) {
+        self.tags = (self.tags + other.tags).distinct
+        self.digests = (self.digests + other.digests).distinct
+        self.blobs += other.blobs.filter { !self.blobs.contains($0) }
+        self.isPinned = self.isPinned || other.isPinned
+        if let shared = other.sharedNames { self.sharedNames = (self.sharedNames ?? [:]).merging(shared) { $1 } }
+        let pushed = Set((self.pushedBlobs ?? []) + (other.pushedBlobs ?? []))
+        self.pushedBlobs = pushed.isEmpty ? nil : self.blobs.filter(pushed.contains)
+    }
+
     /// Keeps the oldest and the newest names and blobs. Whoever pulls an image under ever new names can then neither
     /// displace those of an import, nor keep others from pulling it.
     mutating func dropExcessNames() {
-        func excess<Element>(_ all: [Element], over limit: Int) -> Range<Int> {
-            all.count > limit ? (limit / 2)..<(all.count - limit / 2) : 0..<0
-        }
-        let tags = excess(self.tags, over: ImageLimits.namesMax)
-        let digests = excess(self.digests, over: ImageLimits.namesMax)
+        let tags = self.tags.excess(over: ImageLimits.namesMax)
+        let digests = self.digests.excess(over: ImageLimits.namesMax)
         self.untag(Array(self.tags[tags]))
         for name in self.digests[digests] { self.sharedNames?[name] = nil }
         // Without its name, a private image's manifest would no longer be withheld from other nodes.
@@ -65,7 +75,8 @@ package struct ImageRecord: Codable, Sendable, Hashable {
             let named = [self.manifest] + self.digests.compactMap { ImageReference($0)?.digest }
             self.blobs.removeAll(where: unnamed.subtracting(named).contains)
         }
-        self.blobs.removeSubrange(excess(self.blobs, over: Self.blobsMax))
+        self.blobs.removeSubrange(self.blobs.excess(over: Self.blobsMax))
+        self.pushedBlobs = self.pushedBlobs?.filter(self.blobs.contains)
     }
 
     /// Removes tags from the image.
@@ -73,4 +84,9 @@ package struct ImageRecord: Codable, Sendable, Hashable {
         self.tags.removeAll(where: tags.contains)
         for tag in tags { self.sharedNames?[tag] = nil }
     }
+}
+
+extension Array {
+    /// The places of the elements in the middle that are beyond a limit.
+    func excess(over limit: Int) -> Range<Int> { self.count > limit ? (limit / 2)..<(self.count - limit / 2) : 0..<0 }
 }

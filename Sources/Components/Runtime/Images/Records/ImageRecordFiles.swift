@@ -1,6 +1,6 @@
 internal import Linux
 
-/// The files of the images' records: one for each image, and a spare copy of it, since nothing else knows its names.
+/// The files of the images' records: one for each manifest, and a spare copy of it, since nothing else knows its names.
 ///
 /// Earlier versions had a single index. It stays for as long as one of its images does, so that a node that is rolled
 /// back finds them. It never gains an image.
@@ -8,7 +8,7 @@ struct ImageRecordFiles: Sendable {
     /// The state of all files.
     struct Survey {
         var index = ImageIndex()
-        /// The records whose two files are sound.
+        /// The records whose two files are sound, by manifest.
         var sound: [ImageDigest: ImageRecord] = [:]
         /// The images that have files, but none that can be read.
         var lost: Set<ImageDigest> = []
@@ -33,23 +33,24 @@ struct ImageRecordFiles: Sendable {
     func survey() throws -> Survey {
         var survey = Survey()
         let names = try self.directories.flatMap(Files.names(inOptional:))
-        let ids = Set(names.compactMap(ImagePaths.id(ofRecord:))).sorted { $0.hex < $1.hex }
-        survey.index = ImageIndex(try ids.compactMap { try self.read($0, into: &survey) })
+        let records = try Set(names).sorted().compactMap { try self.read($0, into: &survey) }
+        survey.index = ImageIndex(records.sorted { ($0.id.hex, $0.twinNumber ?? 0) < ($1.id.hex, $1.twinNumber ?? 0) })
         try self.readFormer(into: &survey)
-        survey.lost.subtract(survey.index.images.map(\.id))
+        survey.lost.subtract(survey.index.records.map(\.id))
         return survey
     }
 
-    private func read(_ id: ImageDigest, into survey: inout Survey) throws -> ImageRecord? {
-        let files = self.directories.map { "\($0)/\(ImagePaths.recordName(id))" }
+    private func read(_ name: String, into survey: inout Survey) throws -> ImageRecord? {
+        guard let id = ImagePaths.id(ofRecord: name) else { return nil }
+        let files = self.directories.map { "\($0)/\(name)" }
         let copies = try files.map { try Self.read($0, upTo: Self.recordBytesMax) }
         if copies[0] == nil { survey.damage.append((files[0], "the record is missing")) }
         for case (let path, let bytes?) in zip(files, copies) {
             do {
                 let record = try JSONFile.decode(ImageRecord.self, from: bytes, "the record")
                 try record.check()
-                try id.verify(record.id)
-                if copies[0] == copies[1] { survey.sound[id] = record }
+                guard ImagePaths.recordName(record) == name else { throw RuntimeError(.corrupt, "another's record") }
+                if copies[0] == copies[1] { survey.sound[record.manifest] = record }
                 return record
             } catch {
                 survey.damage.append((path, WorkerJob.Failure.printable("\(error)")))
@@ -66,9 +67,9 @@ struct ImageRecordFiles: Sendable {
             survey.isFormerLost = true
             return survey.damage.append((path, "the index is not valid"))
         }
-        survey.former = former.images
+        survey.former = former.records
         // An entry differs from its record only if an earlier version has written it.
-        for var record in former.images where survey.index[record.id] != record {
+        for var record in former.records where survey.index[manifest: record.manifest] != record {
             record.dropExcessNames()
             do {
                 try record.check()
@@ -100,12 +101,12 @@ struct ImageRecordFiles: Sendable {
     func save(_ index: ImageIndex, over survey: Survey) throws {
         var hasChanged = false
         defer { if hasChanged { try? Files.remove(self.paths.stamp) } }
-        let former = survey.former?.compactMap { index[$0.id] }
+        let former = survey.former?.compactMap { index[manifest: $0.manifest] }
         if let former, former != survey.former {
             hasChanged = true
             try JSONFile.write(ImageIndex(former), to: self.paths.formerIndex)
         }
-        let wanted = Set(index.images.map { ImagePaths.recordName($0.id) })
+        let wanted = Set(index.records.map(ImagePaths.recordName))
         for directory in self.directories.reversed() {
             let unwanted = try Files.names(inOptional: directory).filter { !wanted.contains($0) }
             guard !unwanted.isEmpty else { continue }
@@ -113,7 +114,7 @@ struct ImageRecordFiles: Sendable {
             for name in unwanted { try Files.removeTree("\(directory)/\(name)") }
             try Descriptor(path: directory, [.directory]).sync()
         }
-        let outdated = index.images.filter { survey.sound[$0.id] != $0 }
+        let outdated = index.records.filter { survey.sound[$0.manifest] != $0 }
         if !outdated.isEmpty || survey.isFormerLost { hasChanged = true }
         guard try self.write(outdated, after: survey.index) else { return }
         if survey.isFormerLost || former?.isEmpty == true { try Files.removeTree(self.paths.formerIndex) }
@@ -121,12 +122,14 @@ struct ImageRecordFiles: Sendable {
 
     /// Returns false if a mere repair has found no space.
     private func write(_ records: [ImageRecord], after old: ImageIndex) throws -> Bool {
-        let changed = records.filter { old[$0.id] != $0 }
+        let changed = records.filter { old[manifest: $0.manifest] != $0 }
         // An image gains a tag before another loses it, so that no crash leaves the tag to none.
-        func losesTags(_ record: ImageRecord) -> Bool { record.tags.count < old[record.id]?.tags.count ?? 0 }
+        func losesTags(_ record: ImageRecord) -> Bool {
+            record.tags.count < old[manifest: record.manifest]?.tags.count ?? 0
+        }
         for record in changed.filter({ !losesTags($0) }) + changed.filter(losesTags) { try self.write(record) }
         do {
-            for record in records where old[record.id] == record { try self.write(record) }
+            for record in records where old[manifest: record.manifest] == record { try self.write(record) }
         } catch let error as SyscallError where error.isForLackOfSpace {
             return false
         }
@@ -138,7 +141,7 @@ struct ImageRecordFiles: Sendable {
         let bytes = try JSONFile.encode(record)
         try ImageLimits.check(bytes.count, atMost: Self.recordBytesMax, of: "bytes in the record of \(record.id)")
         for directory in self.directories {
-            let path = "\(directory)/\(ImagePaths.recordName(record.id))"
+            let path = "\(directory)/\(ImagePaths.recordName(record))"
             try Files.makeDirectories(directory)
             if Files.kind(of: path) == .directory { try Files.removeTree(path) }
             // A spare that a power loss damages is made again from the record.

@@ -24,7 +24,7 @@ extension ImageStore {
     /// imported again, and are not shared, since they may be private.
     private func rebuildLostRecords(in survey: inout ImageRecordFiles.Survey) throws {
         let inspector = ImageInspector(self.workers)
-        let known = Set(survey.index.images.flatMap { [$0.id, $0.manifest] })
+        let known = Set(survey.index.records.flatMap { [$0.id, $0.manifest] })
         for digest in try self.content.documents() where !known.contains(digest) {
             let parts: ImageParts
             do {
