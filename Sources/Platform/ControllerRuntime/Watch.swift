@@ -59,7 +59,7 @@ public struct Watch<Key: Hashable & Comparable & Sendable>: Sendable {
         self.keys = { keys($1, $2) }
     }
 
-    /// Returns a watch of the metadata of all custom resources, which follows CRDs as they are added and removed.
+    /// Returns a watch of the metadata of all custom resources, which follows CRDs and APIServices.
     package static func custom(
         indexes: [ObjectIndex] = [],
         keys: @escaping @Sendable (GroupVersionResource, ObjectChange, borrowing World) -> [Key]

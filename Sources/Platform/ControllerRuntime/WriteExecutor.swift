@@ -15,11 +15,14 @@ struct WriteExecutor: Sendable {
     /// Makes a write and returns the name of the object that was written.
     func perform(_ write: Write) async throws -> String {
         try write.check(in: self.informers.world)
-        guard let resource = write.customResource else { return try await self.execute(write.action) }
-        var custom = self
-        custom.client = self.client.inJSON
-        custom.served = self.informers.servedResource(for: resource)
-        return try await custom.execute(write.action)
+        var executor = self
+        if let resource = write.customResource {
+            executor.client = self.client.inJSON
+            executor.served = self.informers.servedResource(for: resource)
+        } else if let resource = write.action.namedResource, self.informers.world.isAggregated(resource) {
+            executor.client = self.client.inJSON
+        }
+        return try await executor.execute(write.action)
     }
 
     /// Performs an action and returns the name of the object that was written.
@@ -58,7 +61,7 @@ struct WriteExecutor: Sendable {
             try await self.delete(self.served ?? resource, key: key, options: options)
             return key.name
         case .deleteAll(let resource, let namespace):
-            try await self.client.deleteCollection(resource, namespace: namespace)
+            try await self.deleteAll(resource, namespace)
             return ""
         case .purge(let resource, let namespace):
             try await self.purge(resource, namespace)
@@ -129,11 +132,26 @@ struct WriteExecutor: Sendable {
         }
     }
 
+    private func deleteAll(_ resource: GroupVersionResource, _ namespace: String) async throws {
+        do {
+            try await self.client.deleteCollection(resource, namespace: namespace)
+        } catch let error as StatusError where error.reason == .methodNotAllowed || error.isNotFound {
+            // An aggregated server may lack the verb.
+            for object in try await self.client.list(resource, namespace: namespace).items {
+                do {
+                    try await self.client.delete(resource, namespace: namespace, name: ObjectMetadata.of(object).name)
+                } catch let error as StatusError where error.isNotFound {
+                    continue
+                }
+            }
+        }
+    }
+
     private func purge(_ resource: GroupVersionResource, _ namespace: String) async throws {
         var options = ListOptions()
         options.limit = 1
         if try await self.client.list(resource, namespace: namespace, options).items.isEmpty { return }
-        try await self.client.deleteCollection(resource, namespace: namespace)
+        try await self.deleteAll(resource, namespace)
         if try await self.client.list(resource, namespace: namespace, options).items.isEmpty { return }
         throw NotYet(description: "\(resource.groupResource) remain in \(namespace)")
     }
@@ -184,5 +202,19 @@ struct WriteExecutor: Sendable {
             throw ClientError(.unknownResource, "no resource serves \(kind)")
         }
         return (definition.groupVersionResource, ObjectKey(metadata))
+    }
+}
+
+extension Write.Action {
+    /// The resource of an action that may concern any kind.
+    fileprivate var namedResource: GroupVersionResource? {
+        switch self {
+        case .create, .update, .updateStatus, .updateSubresource, .fail: nil
+        case .updateScale(let resource, _), .patch(let resource, _, _), .patchStatus(let resource, _, _),
+            .patchSubresource(let resource, _, _, _), .apply(let resource, _, _, _, _), .delete(let resource, _, _),
+            .deleteAll(let resource, _), .purge(let resource, _), .requireGone(let resource, _, _),
+            .requireVersion(let resource, _, _):
+            resource
+        }
     }
 }

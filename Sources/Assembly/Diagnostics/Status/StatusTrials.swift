@@ -130,8 +130,8 @@ struct StatusTrials: Sendable {
         await self.attempt("APIServices", failure: "the APIServices cannot be read") {
             let services = try await self.client.list(APIRegistrationV1.APIService.self).items
             let findings = services.compactMap { service -> Finding? in
+                guard service.isAggregated, !service.isAvailable else { return nil }
                 let condition = service.status.conditions.first { $0.type == .available }
-                guard service.spec.service != nil, condition?.status != .true else { return nil }
                 let name = service.metadata.name
                 return Finding(
                     .apiServiceDown,

@@ -102,11 +102,8 @@ struct PodScale {
             let resource = definition.groupVersionResource.groupResource
             self.failure = hasScale ? Self.noController(of: pod.name) : Self.noScale(resource)
         } else if let custom = world.customResources.first(where: { $0.groupKind == kind.groupKind }) {
-            let name = custom.resource.groupResource
-            let definition = world.get(APIExtensionsV1.CustomResourceDefinition.self, ObjectKey(name: "\(name)"))
-            let version = definition?.spec.versions.first { $0.name == custom.resource.version }
-            guard version?.subresources?.scale != nil else {
-                self.failure = Self.noScale(name)
+            guard custom.hasScale else {
+                self.failure = Self.noScale(custom.resource.groupResource)
                 return
             }
             let key = ObjectKey(namespace: custom.isNamespaced ? pod.namespace : "", name: reference.name)

@@ -12,6 +12,8 @@ package struct GarbageCollector: Controller {
     static let orphan = "orphan"
     /// Retry interval for an owner whose kind is not served.
     private static let unknownPeriod = Duration.seconds(30)
+    /// Retry interval for an owner that waits for an aggregated server.
+    private static let silencePeriod = Duration.seconds(5)
 
     private let graph: OwnerGraph
 
@@ -75,6 +77,11 @@ package struct GarbageCollector: Controller {
             var result = Reconciliation()
             guard world.unlisted.isEmpty else {
                 result.requeue(at: now + world.listingPause)
+                return result
+            }
+            // A dependent that kept its reference would be collected when its server is back.
+            guard !isOrphaning || world.silentAPIs(having: \.isWatchable).isEmpty else {
+                result.requeue(at: now + Self.silencePeriod)
                 return result
             }
             result.writes =

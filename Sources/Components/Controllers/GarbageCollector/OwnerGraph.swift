@@ -71,7 +71,8 @@ struct OwnerGraph {
             let resource = definition.groupVersionResource
             return self.builtIn.contains(resource) ? (resource, definition.isNamespaced) : nil
         }
-        return world.customResources.first { $0.groupKind == kind.groupKind }.map { ($0.resource, $0.isNamespaced) }
+        let custom = world.customResources.first { $0.groupKind == kind.groupKind && $0.isWatchable }
+        return custom.map { ($0.resource, $0.isNamespaced) }
     }
 
     /// True if an owner reference names an object that exists, but in another namespace, where it cannot be an owner.

@@ -5,8 +5,11 @@ internal import KubernetesAPI
 struct NamespaceConditions {
     private let contents: [String]
     private let finalizers: [String]
+    private let silentAPIs: [String]
 
-    init(_ remaining: [(GroupVersionResource, [MetaV1.ObjectMeta])]) {
+    /// - Parameter silentAPIs: the group versions whose objects cannot be listed.
+    init(_ remaining: [(GroupVersionResource, [MetaV1.ObjectMeta])], silentAPIs: [String]) {
+        self.silentAPIs = silentAPIs.sorted()
         self.contents = remaining.map { "\(Self.name($0.0)) has \($0.1.count) resource instances" }.sorted()
         var counts: [String: Int] = [:]
         for object in remaining.flatMap(\.1) {
@@ -34,11 +37,17 @@ struct NamespaceConditions {
                 .true, "SomeFinalizersRemain",
                 "Some content in the namespace has finalizers remaining: \(self.finalizers.joined(separator: ", "))"
             )
+        let stale = self.silentAPIs.map { "\($0): stale GroupVersion discovery: \($0)" }.joined(separator: ", ")
+        let discovery: (MetaV1.ConditionStatus, String, String) =
+            self.silentAPIs.isEmpty
+            ? (.false, "ResourcesDiscovered", "All resources successfully discovered")
+            : (
+                .true, "DiscoveryFailed",
+                "Discovery failed for some groups, \(self.silentAPIs.count) failing: "
+                    + "unable to retrieve the complete list of server APIs: \(stale)"
+            )
         let conditions: [(CoreV1.NamespaceConditionType, (MetaV1.ConditionStatus, String, String))] = [
-            (
-                .namespaceDeletionDiscoveryFailure,
-                (.false, "ResourcesDiscovered", "All resources successfully discovered")
-            ),
+            (.namespaceDeletionDiscoveryFailure, discovery),
             (
                 .namespaceDeletionGroupVersionParsingFailure,
                 (.false, "ParsedGroupVersions", "All legacy kube types successfully parsed")

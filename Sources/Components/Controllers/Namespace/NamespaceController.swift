@@ -28,6 +28,7 @@ package struct NamespaceController: Controller {
 
     package var watches: [Watch<ObjectKey>] {
         [.objects(CoreV1.Namespace.self), .custom { Self.work($1, $2) }, Watch(CoreV1.Pod.resource, keys: Self.work)]
+            + [.reading(APIRegistrationV1.APIService.self)]
             + self.contents.filter { $0 != CoreV1.Event.resource }.map {
                 Watch($0, keys: Self.work).outlines().evenIfUnlisted()
             }
@@ -45,13 +46,14 @@ package struct NamespaceController: Controller {
             namespace.spec.finalizers.contains(.kubernetes)
         else { return Reconciliation() }
         let pods = Self.objects(of: [CoreV1.Pod.resource], in: key.name, world: world)
-        guard pods.isEmpty else { return self.wait(namespace, for: pods, now: now) }
+        let silent = world.silentAPIs(having: \.isContent)
+        guard pods.isEmpty else { return self.wait(namespace, for: pods, and: silent, now: now) }
         // The informers may lack the newest objects, so the server is asked before each stage ends.
         let podRemoval = Write(.purge(CoreV1.Pod.resource, namespace: key.name))
-        let contents = world.customResources.filter(\.isNamespaced).map(\.resource) + self.contents
+        let contents = world.customResources.filter(\.isContent).map(\.resource) + self.contents
         let remaining = Self.objects(of: contents, in: key.name, world: world)
-        guard remaining.isEmpty else {
-            var result = self.wait(namespace, for: remaining, now: now)
+        guard remaining.isEmpty, silent.isEmpty else {
+            var result = self.wait(namespace, for: remaining, and: silent, now: now)
             let deletesMore = remaining.contains { _, objects in objects.contains { !$0.isDeleting } }
             if deletesMore { result.writes.insert(podRemoval, at: 0) }
             return result
@@ -59,7 +61,7 @@ package struct NamespaceController: Controller {
         var finalized = namespace
         finalized.spec.finalizers.removeAll { $0 == .kubernetes }
         let release = Write(.updateSubresource(finalized.underlying, "finalize")).tolerating(.notFound, .conflict)
-        let removals = contents.map { Write(.purge($0, namespace: key.name)) }
+        let removals = contents.map { Write(.purge($0, namespace: key.name)).tolerating(.notFound) }
         return Reconciliation([podRemoval] + removals + [release])
     }
 
@@ -82,27 +84,25 @@ package struct NamespaceController: Controller {
     private func wait(
         _ namespace: CoreV1.Namespace,
         for remaining: [(GroupVersionResource, [MetaV1.ObjectMeta])],
+        and silentAPIs: [String],
         now: Instant
     ) -> Reconciliation {
         var result = Reconciliation()
         for (resource, objects) in remaining where objects.contains(where: { !$0.isDeleting }) {
             result.writes.append(Write(.deleteAll(resource, namespace: namespace.metadata.name)))
         }
-        let report = self.report(namespace, remaining, now: now)
-        if report.action != .updateStatus(namespace.underlying) { result.writes.append(report) }
+        var updated = namespace
+        updated.status.conditions = NamespaceConditions(remaining, silentAPIs: silentAPIs)
+            .merged(into: namespace.status.conditions, now: now)
+        if updated != namespace { result.writes.append(.updateStatus(updated).tolerating(.notFound)) }
         result.requeue(at: now + Self.retryPeriod)
         return result
     }
+}
 
-    private func report(
-        _ namespace: CoreV1.Namespace,
-        _ remaining: [(GroupVersionResource, [MetaV1.ObjectMeta])],
-        now: Instant
-    ) -> Write {
-        var updated = namespace
-        updated.status.conditions = NamespaceConditions(remaining).merged(into: namespace.status.conditions, now: now)
-        return .updateStatus(updated).tolerating(.notFound)
-    }
+extension DefinedResource {
+    /// True if its objects are deleted with their namespace.
+    fileprivate var isContent: Bool { self.isNamespaced && self.isDeletable }
 }
 
 extension World {

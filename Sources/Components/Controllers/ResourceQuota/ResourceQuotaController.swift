@@ -157,8 +157,8 @@ extension ResourceQuotaController {
         /// Returns the custom resources whose objects are watched.
         static func custom(_ world: borrowing World) -> [CountedKind] {
             let unlisted = world.unlisted
-            let custom = world.customResources.filter { $0.isNamespaced && !unlisted.contains($0.resource) }
-            return custom.map { CountedKind(resource: $0.resource) }
+            let custom = world.customResources.filter { $0.isNamespaced && $0.isWatchable }
+            return custom.filter { !unlisted.contains($0.resource) }.map { CountedKind(resource: $0.resource) }
         }
 
         func objects(_ world: borrowing World, namespace: String) -> [Message] {

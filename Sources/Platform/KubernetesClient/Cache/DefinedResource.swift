@@ -1,5 +1,5 @@
-/// A resource that a CRD adds to the API, in the version that informers watch. Only its objects' metadata is watched,
-/// because no type is known for them.
+/// A resource that a CRD or an aggregated server adds to the API, in the version that informers watch. Only its
+/// objects' metadata is watched, because no type is known for them.
 package struct DefinedResource: Hashable, Sendable {
     /// The group, version and resource to request.
     package let resource: GroupVersionResource
@@ -7,6 +7,12 @@ package struct DefinedResource: Hashable, Sendable {
     package let groupKind: GroupKind
     /// True if the resource is namespaced.
     package let isNamespaced: Bool
+    /// True if it has the subresource `scale`.
+    package let hasScale: Bool
+    /// True if its objects can be listed and deleted, which those that are computed, such as metrics, cannot.
+    package let isDeletable: Bool
+    /// True if it is deletable and can be watched.
+    package let isWatchable: Bool
 
     /// Returns nil if the CRD is not established or serves no version.
     init?(_ definition: APIExtensionsV1.CustomResourceDefinition) {
@@ -17,5 +23,18 @@ package struct DefinedResource: Hashable, Sendable {
         self.resource = GroupVersionResource(group: definition.spec.group, version: version, resource: names.plural)
         self.groupKind = GroupKind(group: definition.spec.group, kind: names.kind)
         self.isNamespaced = definition.spec.scope == .namespaced
+        self.hasScale = definition.spec.versions.contains { $0.name == version && $0.subresources?.scale != nil }
+        self.isDeletable = true
+        self.isWatchable = true
+    }
+
+    /// Creates a resource from its discovery entry.
+    init(_ found: APIDiscoveryV2.APIResourceDiscovery, group: String, version: String) {
+        self.resource = GroupVersionResource(group: group, version: version, resource: found.resource)
+        self.groupKind = GroupKind(group: group, kind: found.responseKind?.kind ?? "")
+        self.isNamespaced = found.scope == .namespaced
+        self.hasScale = found.subresources.contains { $0.subresource == "scale" }
+        self.isDeletable = found.verbs.contains("list") && found.verbs.contains("delete")
+        self.isWatchable = self.isDeletable && found.verbs.contains("watch")
     }
 }

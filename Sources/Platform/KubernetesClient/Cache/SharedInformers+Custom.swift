@@ -1,3 +1,4 @@
+internal import Logs
 internal import Synchronization
 
 extension SharedInformers {
@@ -8,10 +9,17 @@ extension SharedInformers {
         /// The watched scopes, each with a unique number, so that a recreated one is recognized as new.
         var scopes: [InformerScope: UInt64] = [:]
         var lastNumber: UInt64 = 0
+        /// Signals a change of the APIServices.
+        let servicesChanged = WakeupSignal()
     }
 
-    /// Watches all custom resources, following CRDs as they are added and removed, and calls `handler` for changes to
-    /// their objects. Call it before `run`.
+    /// The interval at which the kinds of aggregated servers are discovered, as in kube-controller-manager.
+    private static let discoveryInterval = Duration.seconds(30)
+    /// The same while the discovery lacks a server that is available, as that of another control plane does at first.
+    private static let discoveryRetryInterval = Duration.seconds(5)
+
+    /// Watches all custom resources, following CRDs and APIServices as they are added and removed, and calls `handler`
+    /// for changes to their objects. Call it before `run`.
     package func onCustomChange(indexes: [ObjectIndex] = [], _ handler: @escaping CustomHandler) {
         let isFirst = self.state.withLock { state in
             defer {
@@ -24,12 +32,59 @@ extension SharedInformers {
         self.onChange(InformerScope(APIExtensionsV1.CustomResourceDefinition.resource)) { [unowned self] _ in
             self.followDefinitions()
         }
+        self.onChange(InformerScope(APIRegistrationV1.APIService.resource)) { [unowned self] _ in
+            self.followDefinitions()
+            self.state.withLock { $0.custom.servicesChanged }.signal()
+        }
+    }
+
+    /// Discovers the kinds of aggregated servers until cancelled. Without such servers, no timer runs.
+    private func followDiscovery() async {
+        let wakeup = self.state.withLock { $0.custom.servicesChanged }
+        while !Task.isCancelled {
+            let services = self.world.aggregatedServices
+            guard !services.isEmpty else {
+                self.logger.ceased(to: "discover aggregated APIs")
+                self.state.withLock { $0.world.aggregatedVersions = [] }
+                await wakeup.wait()
+                continue
+            }
+            let isComplete = await self.discover(services)
+            await wakeup.wait(atMost: isComplete ? Self.discoveryInterval : Self.discoveryRetryInterval, on: self.clock)
+        }
+    }
+
+    /// Returns true if all servers that are available have been discovered.
+    private func discover(_ services: [APIRegistrationV1.APIService]) async -> Bool {
+        let versions: [AggregatedVersion]
+        do {
+            let json = try await self.client.discovery(at: "/apis").encoded
+            versions = AggregatedVersion.all(named: Set(services.map(\.metadata.name)), in: try .init(json: json))
+            self.logger.succeeded(to: "discover aggregated APIs")
+        } catch {
+            self.logger.failed(to: "discover aggregated APIs", cause: error, holdsUpLoop: true)
+            return false
+        }
+        self.state.withLock { $0.world.aggregatedVersions = versions }
+        self.followDefinitions()
+        let current = Set(versions.filter { !$0.isStale }.map(\.name))
+        return services.allSatisfy { !$0.isAvailable || current.contains($0.metadata.name) }
+    }
+
+    /// Returns the feed of the metadata of an aggregated server's objects, which come whole and as JSON.
+    func aggregatedFeed(of scope: InformerScope) -> ObjectFeed<CachedObject> {
+        let pageSize = ObjectFeed<CachedObject>.smallPageSize
+        return ObjectFeed(scope, pageSize: pageSize, client: self.client.inJSON) { object in
+            MetaV1.PartialObjectMetadata { $0.metadata = ObjectMetadata.of(object) }.underlying
+        } digest: {
+            CachedObject($0)
+        }
     }
 
     private func followDefinitions() {
         self.state.withLock { state in
             state.world.readDefinitions()
-            let wanted = Set(state.world.customResources.map { InformerScope($0.resource) })
+            let wanted = Set(state.world.customResources.filter(\.isWatchable).map { InformerScope($0.resource) })
             for scope in state.custom.scopes.keys where !wanted.contains(scope) {
                 state.custom.scopes[scope] = nil
                 state.scopes.remove(scope)
@@ -51,6 +106,9 @@ extension SharedInformers {
     /// Watches custom resources until cancelled.
     func runCustom() async {
         await withDiscardingTaskGroup { group in
+            if self.state.withLock({ !$0.custom.handlers.isEmpty }) {
+                group.addTask { await Loop.run("discovery") { await self.followDiscovery() } }
+            }
             var running: [InformerScope: (number: UInt64, stop: AsyncStream<Never>.Continuation)] = [:]
             for await _ in self.definitionChanges {
                 let wanted = self.state.withLock { $0.custom.scopes }

@@ -42,7 +42,7 @@ public final class SharedInformers: Sendable {
 
     /// The client for all lists and watches.
     package let client: KubernetesClient
-    private let clock: any WallClock
+    let clock: any WallClock
     let logger: Logger
     let seed: UInt64
     let state = Mutex(State())
@@ -188,6 +188,7 @@ public final class SharedInformers: Sendable {
     }
 
     func feed(of scope: InformerScope, version: String) -> ObjectFeed<CachedObject> {
+        if scope.customType == nil, self.world.isAggregated(scope.resource) { return self.aggregatedFeed(of: scope) }
         let transform = self.transform(of: scope)
         var requested = scope
         requested.resource = GroupVersionResource(

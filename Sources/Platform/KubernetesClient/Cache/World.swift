@@ -7,8 +7,14 @@ internal import HashTreeCollections
 /// them.
 public struct World: Sendable {
     private var stores = TreeDictionary<InformerScope, ObjectStore>()
-    /// The resources that CRDs add, sorted by CRD name.
+    /// The resources that CRDs add, sorted by CRD name, followed by the `aggregatedResources`.
     package private(set) var customResources: [DefinedResource] = []
+    /// The resources of the aggregated servers that answer, each in its preferred version.
+    package private(set) var aggregatedResources: [DefinedResource] = []
+    /// The names of those servers' APIServices.
+    package private(set) var answeringServices: Set<String> = []
+    /// The last discovery of the aggregated servers.
+    package var aggregatedVersions: [AggregatedVersion] = []
     /// The custom resources whose first list has not finished yet, and the built-in ones whose lists have all failed.
     package internal(set) var unlisted: Set<GroupVersionResource> = []
     private var readCheck: ReadCheck?
@@ -96,9 +102,28 @@ public struct World: Sendable {
         if self.stores[InformerScope(type)] != nil { _ = self[InformerScope(type)].remove(key) }
     }
 
-    /// Updates `customResources` from the cached CRDs.
+    /// Updates `customResources` from the cached CRDs and APIServices, and from `aggregatedVersions`.
     package mutating func readDefinitions() {
-        self.customResources = self.list(APIExtensionsV1.CustomResourceDefinition.self).compactMap(DefinedResource.init)
+        let defined = self.list(APIExtensionsV1.CustomResourceDefinition.self).compactMap(DefinedResource.init)
+        let available = Set(self.aggregatedServices.filter(\.isAvailable).map(\.metadata.name))
+        let versions = self.aggregatedVersions.filter { !$0.isStale && available.contains($0.name) }
+        self.answeringServices = Set(versions.map(\.name))
+        var known = Set(defined.map(\.resource.groupResource))
+        self.aggregatedResources = versions.flatMap(\.resources).filter {
+            ResourceRegistry.withAllFeatures.resource($0.resource) == nil
+                && known.insert($0.resource.groupResource).inserted
+        }
+        self.customResources = defined + self.aggregatedResources
+    }
+
+    /// The APIServices of aggregated servers.
+    package var aggregatedServices: [APIRegistrationV1.APIService] {
+        self.list(APIRegistrationV1.APIService.self).filter(\.isAggregated)
+    }
+
+    /// True if an aggregated server has the resource. It may speak only JSON, and lack some verbs.
+    package func isAggregated(_ resource: GroupVersionResource) -> Bool {
+        self.aggregatedResources.contains { $0.resource == resource }
     }
 
     mutating func forget(_ scope: InformerScope) {

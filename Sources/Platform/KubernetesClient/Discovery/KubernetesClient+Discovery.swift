@@ -35,7 +35,7 @@ extension KubernetesClient {
         return self.resource(served)
     }
 
-    private func discovery(at path: String) async throws -> JSONValue {
+    func discovery(at path: String) async throws -> JSONValue {
         var request = APIRequest(path: path)
         request.accept = ["v2", "v2beta1"].map {
             "application/json;g=apidiscovery.k8s.io;v=\($0);as=APIGroupDiscoveryList"

@@ -82,8 +82,7 @@ final class APIServices: Sendable {
     private func update(_ edit: (inout State) -> Void) {
         let observers = self.state.withLock { state in
             edit(&state)
-            // The core group stays this server's, whatever is registered.
-            let remote = state.services.values.filter { $0.spec.service != nil && !$0.spec.group.isEmpty }
+            let remote = state.services.values.filter(\.isAggregated)
             state.remote = Dictionary(
                 remote.map { ("\($0.spec.group)/\($0.spec.version)", $0) },
                 uniquingKeysWith: { first, _ in first }

@@ -37,10 +37,3 @@ struct RemoteVersion: Equatable, Sendable {
         }
     }
 }
-
-extension APIRegistrationV1.APIService {
-    /// True if the `Available` condition holds: the server was reachable at the last check.
-    var isAvailable: Bool {
-        self.status.conditions.contains { $0.type == .available && $0.status == .true }
-    }
-}
