@@ -53,6 +53,27 @@ struct ExtremeObjectTests {
         }
     }
 
+    @Test(.aloneInProcess, arguments: ExtremeObjects.workloads)
+    func longListsCostWhatTheirLengthsDo(workload: String) async throws {
+        let manifests = [ExtremeObjects.listingPod, workload, ExtremeObjects.cluster].joined(separator: "\n---\n")
+        let objects = try ExtremeObjects.objects(in: manifests)
+        let growths = Growth.all(of: objects).filter(\.staysValid)
+        #expect(growths.contains { $0.name == "Pod.spec.containers.env" })
+        for growth in growths {
+            try await growth.expectLinearCost { grown in
+                var extremes = ExtremeObjects(seed: 1)
+                var run = Run(simulation: Self.simulation())
+                for object in objects {
+                    let isGrown =
+                        object.schema == grown.schema
+                        && ObjectMetadata.of(object).name == ObjectMetadata.of(grown).name
+                    run.simulation.create(isGrown ? grown : object, in: nil)
+                }
+                for _ in 0..<2 { run.round(&extremes) }
+            }
+        }
+    }
+
     /// The controllers and the scheduler, taking turns on one world.
     private struct Run: ~Copyable {
         var simulation: Simulation

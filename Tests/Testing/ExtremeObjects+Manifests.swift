@@ -44,6 +44,35 @@ extension ExtremeObjects {
              state: {terminated: {exitCode: 1, startedAt: *time, finishedAt: *time}}}
         """
 
+    /// A pod with most of the lists that the kubelet goes through.
+    package static let listingPod = """
+        apiVersion: v1
+        kind: Pod
+        metadata: {name: lists, labels: {app: web}, annotations: {a: b}, finalizers: [a.test/b]}
+        spec:
+          nodeSelector: {zone: a}
+          imagePullSecrets: [{name: a}]
+          hostAliases: [{ip: 192.0.2.2, hostnames: [b.test]}]
+          readinessGates: [{conditionType: a.test/Known}]
+          tolerations: [{key: a, operator: Exists}]
+          dnsConfig: {options: [{name: a}]}
+          volumes:
+          - {name: v, configMap: {name: a, items: [{key: a, path: a}]}}
+          initContainers: [{name: first, image: busybox}]
+          containers:
+          - name: main
+            image: busybox
+            args: [$(A)]
+            ports: [{name: http, containerPort: 80, hostPort: 80}]
+            env: [{name: A, value: a}]
+            resources: {limits: {a.test/b: 1}}
+            volumeMounts: [{name: v, mountPath: /a}]
+        status:
+          conditions: [{type: Ready, status: "True"}]
+          initContainerStatuses: [{name: first}]
+          containerStatuses: [{name: main}]
+        """
+
     /// Groups of objects that own, select or count each other.
     package static let workloads = [Self.deployment, Self.statefulSet, Self.jobs]
 

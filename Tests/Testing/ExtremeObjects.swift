@@ -67,7 +67,7 @@ package struct ExtremeObjects {
     }
 
     /// The errors of the object as a new one, and as the result of a write to its status.
-    private static func errors(of object: Message) -> [FieldError] {
+    static func errors(of object: Message) -> [FieldError] {
         let schema = object.schema
         let kind = GroupVersionKind(group: schema.group ?? "", version: schema.version ?? "", kind: schema.shortName)
         guard let definition = ResourceRegistry.known(kind) else { return [] }

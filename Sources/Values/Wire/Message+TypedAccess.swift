@@ -3,6 +3,9 @@
 /// Other modules call these unspecialized, on every hot path. So they use no key path, which generic code builds anew
 /// at each call, and no `map` or `flatMap`, each of which looks up type metadata. Within this module they are
 /// specialized but not inlined: a copy in each of 2,000 properties would take a minute to compile.
+///
+/// A list or a map is converted whole at each access. So a loop reads it once before it begins, and changes its
+/// elements by `updateEach`.
 extension Message {
     /// A field whose zero value means the same as its absence.
     package subscript<T: FieldValue>(number: Int) -> T {
@@ -30,6 +33,7 @@ extension Message {
         @specialized(where T == String)
         @inline(never) get {
             guard case .list(let values) = self[number] else { return [] }
+            FieldSteps.add(values.count)
             var list: [T] = []
             list.reserveCapacity(values.count)
             for value in values {
@@ -39,6 +43,7 @@ extension Message {
         }
         @specialized(where T == String)
         @inline(never) set {
+            FieldSteps.add(newValue.count)
             var values: [Value] = []
             values.reserveCapacity(newValue.count)
             for index in 0..<newValue.count { values.append(newValue[index].fieldValue) }
@@ -50,10 +55,14 @@ extension Message {
         @specialized(where T == String)
         @inline(never) get {
             guard case .map(let values) = self[number] else { return [:] }
+            FieldSteps.add(values.count)
             return values.dictionary { T($0) }
         }
         @specialized(where T == String)
-        @inline(never) set { self[number] = newValue.isEmpty ? nil : .map(TextMap(newValue) { $0.fieldValue }) }
+        @inline(never) set {
+            FieldSteps.add(newValue.count)
+            self[number] = newValue.isEmpty ? nil : .map(TextMap(newValue) { $0.fieldValue })
+        }
     }
 
     /// Returns true for a message field of a protocol without JSON rules (CRI, etcd, containerd), where an empty
@@ -61,5 +70,12 @@ extension Message {
     private func keepsEmptyMessage(_ number: Int) -> Bool {
         guard let field = self.schema.field(number: number), case .message = field.kind else { return false }
         return !field.hasJSONName && !field.isInline
+    }
+}
+
+extension Array {
+    /// Changes each element. On a list of a message, this converts the list once, and not once for each element.
+    package mutating func updateEach(_ change: (inout Element) throws -> Void) rethrows {
+        for place in self.indices { try change(&self[place]) }
     }
 }

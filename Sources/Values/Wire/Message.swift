@@ -86,6 +86,7 @@ public struct Message: Sendable {
     }
 
     private func place(of number: Int) -> Int? {
+        FieldSteps.add(1)
         var place = 0
         while place < self.entries.count, Int(self.entries[place].number) < number { place += 1 }
         return place < self.entries.count && Int(self.entries[place].number) == number ? place : nil
@@ -114,7 +115,8 @@ public struct Message: Sendable {
 // Not inlined: each of the generated views would hold copies of these.
 extension Message: Hashable {
     @inline(never) public static func == (left: Message, right: Message) -> Bool {
-        left.schema == right.schema && left.entries == right.entries
+        FieldSteps.add(1)
+        return left.schema == right.schema && left.entries == right.entries
     }
 
     @inline(never) public func hash(into hasher: inout Hasher) {

@@ -69,6 +69,26 @@ struct ExtremePodTests {
         _ = EvictionRanking(resource: "memory", usage: [:]).ranked(pods)
     }
 
+    /// The start of each container is an input of its own, so the pod is not started: the work on one input counts.
+    @Test(.aloneInProcess) func longListsCostWhatTheirLengthsDo() async throws {
+        let samples = try ExtremeObjects.objects(in: "\(ExtremeObjects.listingPod)\n---\n\(ExtremeObjects.pod)")
+        let growths = Growth.all(of: samples).filter(\.staysValid)
+        #expect(growths.contains { $0.name == "Pod.spec.containers.env" })
+        for growth in growths {
+            try await growth.expectLinearCost { object in
+                let pod = CoreV1.Pod(underlying: object)
+                var node = SimulatedPod(unseen: pod)
+                node.sandboxFailures = ["not yet"]
+                node.feed(.desired(pod))
+                _ = NodeFit(node: CoreV1.Node(), others: [pod]).refusal(of: pod)
+                _ = CgroupSettings.pod(pod, Self.configuration, pageSizes: [])
+                _ = ReferencedObjects.all(of: pod.spec)
+                _ = StatusManager.merge(node.status, over: pod.status)
+                _ = try Self.config(of: pod.spec.containers[0], in: pod)
+            }
+        }
+    }
+
     @Test func negativeAmountsInAStatusAreNotAdopted() {
         var pod = makePod("c")
         pod.status.containerStatuses = [

@@ -40,8 +40,8 @@ extension JobPass {
         pod.metadata.labels[JobLabels.completionIndex] = String(index)
         if self.failedIndexes != nil { pod.indexFailures = self.failures(of: index) }
         pod.spec.hostname = "\(self.job.metadata.name)-\(index)"
-        for place in pod.spec.initContainers.indices { Self.tellIndex(&pod.spec.initContainers[place]) }
-        for place in pod.spec.containers.indices { Self.tellIndex(&pod.spec.containers[place]) }
+        pod.spec.initContainers.updateEach(Self.tellIndex)
+        pod.spec.containers.updateEach(Self.tellIndex)
     }
 
     /// The failure counts of an index, to be recorded on its next pod.

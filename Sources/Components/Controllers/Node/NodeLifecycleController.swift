@@ -83,9 +83,10 @@ package struct NodeLifecycleController: Controller {
         let key = ObjectKey(node.metadata)
         let marks = world.list(CoreV1.Pod.self, by: .nodeName, key.name).filter(\.isReady).map { pod in
             var updated = pod
-            for place in updated.status.conditions.indices where updated.status.conditions[place].type == .ready {
-                updated.status.conditions[place].status = .false
-                updated.status.conditions[place].lastTransitionTime = MetaV1.Time(now)
+            updated.status.conditions.updateEach { condition in
+                guard condition.type == .ready else { return }
+                condition.status = .false
+                condition.lastTransitionTime = MetaV1.Time(now)
             }
             let event = EventNote(object: pod, type: .warning, reason: "NodeNotReady", message: "Node is not ready")
             return Write(.updateStatus(updated.underlying), onSuccess: event).tolerating(.notFound)

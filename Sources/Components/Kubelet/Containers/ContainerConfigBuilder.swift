@@ -78,9 +78,9 @@ struct ContainerConfigBuilder {
         if let users {
             config.linux.securityContext.namespaceOptions.usernsOptions = users
             // With ID-mapped mounts, files have the same owners inside the container as outside.
-            for index in config.mounts.indices {
-                config.mounts[index].uidMappings = users.uids
-                config.mounts[index].gidMappings = users.gids
+            config.mounts.updateEach { mount in
+                mount.uidMappings = users.uids
+                mount.gidMappings = users.gids
             }
         }
         if let target, config.linux.securityContext.namespaceOptions.pid == .container {

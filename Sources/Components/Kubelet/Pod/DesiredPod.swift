@@ -14,6 +14,7 @@ struct DesiredPod: Sendable {
     let mayRestartAll: Bool
     /// The downward API values that the pod's volumes should contain.
     let volumeTexts: [String?]
+    private let byName: [String: CoreV1.Container]
 
     init(_ pod: CoreV1.Pod, node: NodeFacts) {
         let spec = pod.spec
@@ -22,6 +23,8 @@ struct DesiredPod: Sendable {
         self.containers = spec.containers
         self.ephemeralContainers = spec.ephemeralContainers.map(\.container)
         self.imageVolumes = spec.imageVolumes
+        let all = self.containers + self.initContainers + self.ephemeralContainers + self.imageVolumes
+        self.byName = Dictionary(all.map { ($0.name, $0) }) { first, _ in first }
         self.volumes = spec.volumesToMount
         self.mayRestartAll = (self.initContainers + self.containers).contains { container in
             container.restartPolicyRules.contains { $0.action == .restartAllContainers }
@@ -38,8 +41,7 @@ struct DesiredPod: Sendable {
     }
 
     func container(_ name: String) -> CoreV1.Container? {
-        self.containers.first { $0.name == name } ?? self.initContainers.first { $0.name == name }
-            ?? (self.ephemeralContainers + self.imageVolumes).first { $0.name == name }
+        self.byName[name]
     }
 
     /// Returns the pseudo containers of the image volumes that a container mounts.

@@ -87,7 +87,7 @@ struct PodConditions {
     ) -> CoreV1.PodCondition {
         if phase == .succeeded { return self.condition(.initialized, isTrue: true, reason: "PodCompleted") }
         if isInitialized || statuses.isEmpty { return self.condition(.initialized, isTrue: true) }
-        let started = self.sidecars(statuses).filter { $0.started == true }.map(\.name)
+        let started = Set(self.sidecars(statuses).filter { $0.started == true }.map(\.name))
         let names = statuses.filter { !$0.ready && !started.contains($0.name) }.map(\.name)
         let text = "containers with incomplete status: [\(names.joined(separator: " "))]"
         return self.condition(.initialized, isTrue: false, reason: "ContainersNotInitialized", message: text)
@@ -116,8 +116,9 @@ struct PodConditions {
             )
         }
         let gates = self.pod.spec.readinessGates.map(\.conditionType)
+        let conditions = Dictionary(self.previous.map { ($0.type, $0) }) { first, _ in first }
         let complaints = gates.compactMap { gate -> String? in
-            guard let condition = self.previous.first(where: { $0.type == gate }) else {
+            guard let condition = conditions[gate] else {
                 return "corresponding condition of pod readiness gate \"\(gate)\" does not exist."
             }
             return condition.status == .true

@@ -135,9 +135,8 @@ struct PodStatusBuilder {
         of containers: [CoreV1.Container],
         old: [CoreV1.ContainerStatus]
     ) -> [CoreV1.ContainerStatus] {
-        containers.map { container in
-            self.status(of: container, old: old.first { $0.name == container.name })
-        }
+        let byName = Dictionary(old.map { ($0.name, $0) }) { first, _ in first }
+        return containers.map { self.status(of: $0, old: byName[$0.name]) }
     }
 
     private func status(of container: CoreV1.Container, old: CoreV1.ContainerStatus?) -> CoreV1.ContainerStatus {

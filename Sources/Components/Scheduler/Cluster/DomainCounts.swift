@@ -59,6 +59,14 @@ final class DomainCounts {
         var selection: NodeSelection?
         var tolerations: [CoreV1.Toleration]?
 
+        /// Each of a pod's constraints has the same lists, so hashing them all would take quadratic time.
+        func hash(into hasher: inout Hasher) {
+            hasher.combine(self.labelKeys.first)
+            hasher.combine(self.labelKeys.count)
+            hasher.combine(self.selection)
+            hasher.combine(self.tolerations?.first)
+        }
+
         func includes(_ node: NodeState) -> Bool {
             self.labelKeys.allSatisfy { node.labels[$0] != nil } && self.selection?.selects(node) != false
                 && self.tolerations.flatMap(node.untoleratedTaint) == nil

@@ -22,12 +22,15 @@ private struct SpreadConstraint {
         guard !chosen.isEmpty else { return [] }
         let shared = own.isEmpty ? input.cluster.selectors.selector(for: pod) : nil
         guard !own.isEmpty || shared != nil else { return [] }
+        let labelKeys = needsAllKeys && chosen.count > 1 ? chosen.map(\.topologyKey) : []
+        let selection = NodeSelection(spec)
+        let tolerations = spec.tolerations
         return chosen.map { constraint in
             let selector = shared ?? constraint.selector(forLabels: pod.traits.labels)
             let scope = DomainCounts.Scope(
-                labelKeys: needsAllKeys && chosen.count > 1 ? chosen.map(\.topologyKey) : [],
-                selection: constraint.nodeAffinityPolicy == .ignore ? nil : NodeSelection(spec),
-                tolerations: constraint.nodeTaintsPolicy == .honor ? spec.tolerations : nil
+                labelKeys: labelKeys,
+                selection: constraint.nodeAffinityPolicy == .ignore ? nil : selection,
+                tolerations: constraint.nodeTaintsPolicy == .honor ? tolerations : nil
             )
             let query = DomainCounts.Query.selected(selector, namespace: pod.key.namespace)
             return SpreadConstraint(

@@ -41,7 +41,7 @@ extension APIExtensionsV1.CustomResourceDefinition {
     package var outline: Self {
         var outline = self
         outline.metadata = self.metadata.outline
-        for index in outline.spec.versions.indices { outline.spec.versions[index].schema = nil }
+        outline.spec.versions.updateEach { $0.schema = nil }
         return outline
     }
 }

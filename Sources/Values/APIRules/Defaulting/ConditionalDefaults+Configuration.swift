@@ -9,8 +9,10 @@ extension ConditionalDefaults {
         }
         table.add(CoreV1.Secret.self) { secret in
             // `stringData` is write-only: it is merged into `data`, replacing existing keys.
-            for (key, text) in secret.stringData { secret.data[key] = Array(text.utf8) }
-            if !secret.stringData.isEmpty { secret.stringData = [:] }
+            let written = secret.stringData.mapValues { Array($0.utf8) }
+            guard !written.isEmpty else { return }
+            secret.data.merge(written) { $1 }
+            secret.stringData = [:]
         }
         table.add(CoreV1.NodeStatus.self) { status in
             Self.round(&status.capacity)

@@ -19,8 +19,9 @@ enum PodWarnings {
     static func texts(_ metadata: MetaV1.ObjectMeta, spec: CoreV1.PodSpec, at path: FieldPath) -> [String] {
         let place = path.child("spec")
         let notes = path.child("metadata").child("annotations")
+        let annotations = metadata.annotations
         var warnings = Self.nodeLabels(spec, place)
-        for (name, version, field) in Self.annotations where metadata.annotations[name] != nil {
+        for (name, version, field) in Self.annotations where annotations[name] != nil {
             warnings.append(#"\#(notes.key(name)): non-functional in \#(version); use the "\#(field)" field instead"#)
         }
         warnings += VolumeWarnings.texts(spec.volumes, place.child("volumes"))
@@ -34,18 +35,18 @@ enum PodWarnings {
         for name in Self.bytes {
             warnings += VolumeWarnings.fraction(spec.overhead, name: name, at: place.child("overhead"))
         }
-        if spec.securityContext?.seccompProfile == nil, metadata.annotations[Self.seccomp] != nil {
+        if spec.securityContext?.seccompProfile == nil, annotations[Self.seccomp] != nil {
             warnings.append("\(notes.key(Self.seccomp)): \(Self.useSeccompField)")
         }
         let containers = spec.containers(at: place)
         for (container, place) in containers {
             let seccomp = Self.containerSeccomp + container.name
-            if container.securityContext?.seccompProfile == nil, metadata.annotations[seccomp] != nil {
+            if container.securityContext?.seccompProfile == nil, annotations[seccomp] != nil {
                 warnings.append("\(notes.key(seccomp)): \(Self.useSeccompField)")
             }
             let appArmor = AppArmorAnnotation.prefix + container.name
             // For a pod, this warning is given when the annotation is converted to a field.
-            if !path.isRoot, let profile = metadata.annotations[appArmor],
+            if !path.isRoot, let profile = annotations[appArmor],
                 container.securityContext?.appArmorProfile == nil,
                 spec.securityContext?.appArmorProfile.flatMap(AppArmorAnnotation.text) != profile
             {

@@ -41,15 +41,18 @@ package enum PodResources {
     package static func heldSpec(of pod: CoreV1.Pod) -> CoreV1.PodSpec {
         var spec = pod.spec
         let status = pod.status
-        for (index, container) in Self.resizing(spec.containers, statuses: status.containerStatuses, of: pod) {
-            spec.containers[index] = container
-        }
-        for (index, container) in Self.resizing(spec.initContainers, statuses: status.initContainerStatuses, of: pod)
-        where container.restartPolicy == .always {
-            spec.initContainers[index] = container
-        }
+        let resized = Self.resizing(spec.containers, statuses: status.containerStatuses, of: pod)
+        if !resized.isEmpty { Self.put(resized, into: &spec.containers) }
+        let sidecars = Self.resizing(spec.initContainers, statuses: status.initContainerStatuses, of: pod)
+            .filter { $0.container.restartPolicy == .always }
+        if !sidecars.isEmpty { Self.put(sidecars, into: &spec.initContainers) }
         if let desired = spec.resources, let actual = status.resources {
-            var held = Self.held(desired, actual: actual, allocated: status.allocatedResources, of: pod)
+            var held = Self.held(
+                desired,
+                actual: actual,
+                allocated: status.allocatedResources,
+                isInfeasible: pod.isResizeInfeasible
+            )
             // The status also has the totals of resources that only the containers name.
             let requests = desired.requests
             let limits = desired.limits
@@ -60,6 +63,11 @@ package enum PodResources {
         return spec
     }
 
+    private static func put(_ changed: [(index: Int, container: CoreV1.Container)], into all: inout [CoreV1.Container])
+    {
+        for (index, container) in changed { all[index] = container }
+    }
+
     /// The containers whose status differs from their spec, with the amounts that they hold.
     private static func resizing(
         _ containers: [CoreV1.Container],
@@ -68,13 +76,14 @@ package enum PodResources {
     ) -> [(index: Int, container: CoreV1.Container)] {
         guard !statuses.isEmpty else { return [] }
         let byName = Dictionary(statuses.map { ($0.name, $0) }) { first, _ in first }
+        let isInfeasible = pod.isResizeInfeasible
         return containers.indices.compactMap { index in
             var container = containers[index]
             guard let status = byName[container.name], let actual = status.resources else { return nil }
             let desired = container.resources
             let allocated = status.allocatedResources
             guard actual != desired || allocated != desired.requests else { return nil }
-            container.resources = Self.held(desired, actual: actual, allocated: allocated, of: pod)
+            container.resources = Self.held(desired, actual: actual, allocated: allocated, isInfeasible: isInfeasible)
             return (index, container)
         }
     }
@@ -83,12 +92,11 @@ package enum PodResources {
         _ desired: CoreV1.ResourceRequirements,
         actual: CoreV1.ResourceRequirements,
         allocated: Amounts,
-        of pod: CoreV1.Pod
+        isInfeasible: Bool
     ) -> CoreV1.ResourceRequirements {
         func larger(_ left: Amounts, _ right: Amounts) -> Amounts {
             left.merging(right) { $0.amount < $1.amount ? $1 : $0 }
         }
-        let isInfeasible = pod.isResizeInfeasible
         var held = desired
         held.requests = larger(isInfeasible ? [:] : desired.requests, larger(actual.requests, allocated))
         held.limits = larger(isInfeasible ? [:] : desired.limits, actual.limits)

@@ -48,16 +48,11 @@ struct LimitRanger: AdmissionStep {
             limits.merge(item.default) { _, new in new }
         }
         var notes: [String] = []
-        for index in pod.spec.containers.indices {
-            notes += Self.fill(&pod.spec.containers[index], requests: requests, limits: limits, kind: "container")
+        pod.spec.containers.updateEach {
+            notes += Self.fill(&$0, requests: requests, limits: limits, kind: "container")
         }
-        for index in pod.spec.initContainers.indices {
-            notes += Self.fill(
-                &pod.spec.initContainers[index],
-                requests: requests,
-                limits: limits,
-                kind: "init container"
-            )
+        pod.spec.initContainers.updateEach {
+            notes += Self.fill(&$0, requests: requests, limits: limits, kind: "init container")
         }
         guard !notes.isEmpty else { return }
         pod.metadata.annotations[Self.annotation] = "LimitRanger plugin set: " + notes.joined(separator: "; ")
@@ -70,8 +65,10 @@ struct LimitRanger: AdmissionStep {
         limits: [String: Resource.Quantity],
         kind: String
     ) -> [String] {
-        let newRequests = requests.filter { container.resources.requests[$0.key] == nil }
-        let newLimits = limits.filter { container.resources.limits[$0.key] == nil }
+        let ownRequests = container.resources.requests
+        let ownLimits = container.resources.limits
+        let newRequests = requests.filter { ownRequests[$0.key] == nil }
+        let newLimits = limits.filter { ownLimits[$0.key] == nil }
         container.resources.requests.merge(newRequests) { held, _ in held }
         container.resources.limits.merge(newLimits) { held, _ in held }
         return [(newRequests, "request"), (newLimits, "limit")].filter { !$0.0.isEmpty }.map { added, word in

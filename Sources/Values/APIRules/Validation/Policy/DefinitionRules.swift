@@ -183,9 +183,9 @@ enum DefinitionRules {
         from old: APIExtensionsV1.CustomResourceDefinition?
     ) -> [FieldError] {
         let schema = DefinitionVersionRules.parts.filter { $0.name == "validation" }
+        let former = Dictionary((old?.spec.versions ?? []).map { ($0.name, $0) }) { first, _ in first }
         let errors = Self.parts(definition.spec, parts: schema) { _, version, place in
-            let before = old?.spec.versions.first { $0.name == version.name }
-            return DefinitionVersionRules.costs(version, place, from: before)
+            DefinitionVersionRules.costs(version, place, from: former[version.name])
         }
         return errors.own.flatMap(\.self) + errors.shared
     }

@@ -48,12 +48,32 @@ enum LimitRangeRules {
         errors += names(limit.maxLimitRequestRatio, "maxLimitRequestRatio")
         var all = TextSet(limit.max.keys).union(limit.min.keys).union(limit.maxLimitRequestRatio.keys)
         if limit.type != .pod { all = all.union(limit.default.keys).union(limit.defaultRequest.keys) }
-        return errors + all.sorted().flatMap { Self.amountErrors(in: limit, name: $0, at: path) }
+        let amounts = Amounts(limit)
+        return errors + all.sorted().flatMap { Self.amountErrors(in: amounts, name: $0, at: path) }
+    }
+
+    /// The maps of a limit, each read once.
+    private struct Amounts {
+        let type: CoreV1.LimitType
+        let min: [String: Resource.Quantity]
+        let max: [String: Resource.Quantity]
+        let `default`: [String: Resource.Quantity]
+        let defaultRequest: [String: Resource.Quantity]
+        let maxLimitRequestRatio: [String: Resource.Quantity]
+
+        init(_ limit: CoreV1.LimitRangeItem) {
+            self.type = limit.type
+            self.min = limit.min
+            self.max = limit.max
+            self.default = limit.default
+            self.defaultRequest = limit.defaultRequest
+            self.maxLimitRequestRatio = limit.maxLimitRequestRatio
+        }
     }
 
     /// Checks that the minimum, maximum and defaults of one resource are consistent.
     private static func amountErrors(
-        in limit: CoreV1.LimitRangeItem,
+        in limit: Amounts,
         name: String,
         at path: FieldPath
     ) -> [FieldError] {

@@ -31,7 +31,8 @@ enum ResourceQuotaRules {
         var errors = Self.errors(spec.hard, path.child("hard"))
         let names = spec.hard.keys.sorted()
         let shown = BadValue.list(spec.scopes)
-        for scope in spec.scopes {
+        var checked: Set<CoreV1.ResourceQuotaScope> = []
+        for scope in spec.scopes where checked.insert(scope).inserted {
             let place = path.child("scopes")
             if !Self.scopes.contains(scope) { errors.append(.invalid(place, shown, "unsupported scope")) }
             errors += Self.misfits(scope, names).map { _ in
@@ -43,7 +44,12 @@ enum ResourceQuotaRules {
         }
         guard let selector = spec.scopeSelector else { return errors }
         let place = path.child("scopeSelector").child("matchExpressions")
-        for requirement in selector.matchExpressions { errors += Self.errors(in: requirement, names: names, at: place) }
+        checked = []
+        for requirement in selector.matchExpressions {
+            // The names are checked once for each scope, however often it is repeated.
+            let isNew = checked.insert(requirement.scopeName).inserted
+            errors += Self.errors(in: requirement, names: isNew ? names : [], at: place)
+        }
         if Self.isContradictory(selector.matchExpressions.map(\.scopeName)) {
             errors.append(.invalid(place, shown, "conflicting scopes"))
         }

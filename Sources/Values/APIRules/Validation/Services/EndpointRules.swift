@@ -106,9 +106,10 @@ enum EndpointRules {
                 errors += Check.nonSpecialAddress(address.ip, place.child("ip"))
             }
         }
-        for (index, port) in subset.ports.enumerated() {
+        let ports = subset.ports
+        for (index, port) in ports.enumerated() {
             let place = path.child("ports").index(index)
-            if port.name.isEmpty, subset.ports.count > 1 { errors.append(.required(place.child("name"))) }
+            if port.name.isEmpty, ports.count > 1 { errors.append(.required(place.child("name"))) }
             errors += Check.name(unlessEmpty: port.name, place.child("name"), NameRules.dnsLabel)
             errors += Check.portNumber(port.port, place.child("port"))
             errors += Check.oneOf(port.protocol, supported: [.sctp, .tcp, .udp], at: place.child("protocol"))
