@@ -45,6 +45,18 @@ struct GatewayAddressTests {
         #expect(outcome.whole.proxyObjects.map(\.service.spec.type) == [.loadBalancer])
     }
 
+    @Test(arguments: [("cluster-local", [62_778]), ("internal", [])])
+    mutating func aPrivateGatewayGetsNoLoadBalancerAndNoUDP(value: String, ports: [Int]) throws {
+        self.scene.settings.gatewayAddresses = .pool
+        let wish = "gatewayClassName: martlet, infrastructure: {annotations: {martlet.io/visibility: \(value)}}"
+        try self.scene.add(.gateway, "web", "\(wish), listeners: [\(Self.http), {name: dns, port: 53, protocol: UDP}]")
+        let outcome = try self.scene.settle()
+        #expect(outcome.table.ports.map(\.number) == ports && outcome.table.ports.allSatisfy { $0.isPrivate == true })
+        let services = outcome.whole.proxyObjects.map(\.service.spec)
+        #expect(services.map(\.type) == ports.map { _ in .nodePort })
+        #expect(services.flatMap(\.ports).allSatisfy { $0.protocol == .tcp })
+    }
+
     @Test mutating func somebodyElsesServiceIsLeftAlone() throws {
         try self.scene.add(CoreV1.Service.self, "metadata: {name: web-martlet, namespace: default}")
         try self.scene.add(.gateway, "web", "\(Self.own), listeners: [\(Self.http)]")

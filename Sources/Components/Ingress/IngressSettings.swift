@@ -1,3 +1,4 @@
+package import Core
 package import KubernetesAPI
 package import KubernetesClient
 
@@ -19,6 +20,8 @@ package struct IngressSettings: Hashable, Sendable {
     package var defaultCertificate: ObjectKey?
     /// The cluster's DNS domain.
     package var domain = "cluster.local"
+    /// The address ranges of the cluster's pods.
+    package var podRanges: [CIDR] = []
     /// The settings that are passed on to the nodes.
     package var proxy = HAProxySettings()
 

@@ -9,6 +9,8 @@ struct GatewayService {
     static let ownAddressCondition = "martlet.io/OwnAddress"
     /// The limit on the ports of a Gateway together with its ListenerSets.
     static let portsMax = 100
+    /// The annotation by which a Gateway serves only the cluster's own pods and nodes, and its one value.
+    private static let visibility = (key: "martlet.io/visibility", value: "cluster-local")
 
     let gateway: GatewayAPI.Gateway
     /// False while the Gateway shares the nodes' addresses with Ingresses and other Gateways.
@@ -17,10 +19,14 @@ struct GatewayService {
     let isSettled: Bool
     private(set) var proxy: ProxyService
     private let supply: GatewayAddressSupply
+    /// The values of the annotation for visibility, which the Gateway and its `spec.infrastructure` may each have.
+    private let visibilities: [String]
 
     init(for gateway: GatewayAPI.Gateway, supply: GatewayAddressSupply, world: World) {
         self.gateway = gateway
-        self.supply = supply
+        let annotations = [gateway.metadata.annotations, gateway.spec?.infrastructure?.annotations]
+        self.visibilities = annotations.compactMap { $0?[Self.visibility.key] }
+        self.supply = self.visibilities.isEmpty ? supply : .clusterIPs
         let name = gateway.key.name
         let key = ObjectKey(namespace: gateway.key.namespace, name: "\(name)-martlet")
         self.proxy = ProxyService(key, of: gateway.reference, world: world)
@@ -32,21 +38,34 @@ struct GatewayService {
         let isOffered = !self.isSettled && (supply == .pool || isCustomized)
         self.hasOwnAddress =
             isOffered || gateway.isTrue(Self.ownAddressCondition) || gateway.spec?.addresses?.isEmpty == false
+            || !self.visibilities.isEmpty
     }
 
-    /// The reason why `spec.addresses` cannot be had in this cluster.
+    /// True if the proxies refuse clients outside the cluster. The Service keeps its node ports, since those of the
+    /// proxies are derived from them.
+    var isPrivate: Bool { !self.visibilities.isEmpty }
+
+    /// The reason why a listener cannot be had.
+    func refusal(of listener: GatewayListener) -> FieldProblem? {
+        guard self.isPrivate, listener.transport == .udp else { return nil }
+        let text = "UDP cannot be kept inside the cluster; use a Service of the type ClusterIP for it"
+        return FieldProblem("UnsupportedProtocol", at: listener.field.location, text)
+    }
+
+    /// The reason why its visibility or `spec.addresses` cannot be had in this cluster.
     var refusal: FieldProblem? {
+        if let value = self.visibilities.first(where: { $0 != Self.visibility.value }) {
+            let text = "is \"\(value.prefix(63))\", and must be \(Self.visibility.value) or absent"
+            return FieldProblem("Invalid", at: "annotations[\(Self.visibility.key)]", text)
+        }
         for field in DocumentField(spec: self.gateway.spec).addresses.elements {
             let text = field.value.content?.nonEmpty
             guard field.type.content ?? "IPAddress" == "IPAddress", text.map({ IPAddress($0) != nil }) ?? true else {
                 return FieldProblem("UnsupportedAddress", at: field.location, "must be an IP address")
             }
             guard let text, self.supply == .clusterIPs else { continue }
-            return FieldProblem(
-                "UnsupportedAddress",
-                at: field.location,
-                "\(text) needs a --load-balancer-pool that has it"
-            )
+            let cause = self.isPrivate ? "cannot be a private Gateway's" : "needs a --load-balancer-pool that has it"
+            return FieldProblem("UnsupportedAddress", at: field.location, "\(text) \(cause)")
         }
         return nil
     }
@@ -54,7 +73,10 @@ struct GatewayService {
     /// The condition of a Gateway that has its own address.
     var verdict: ConditionWriter.Verdict {
         let isInternal = self.supply == .clusterIPs
-        let advice = ", a ClusterIP; from outside, use its node ports, or give the cluster a --load-balancer-pool"
+        let advice =
+            self.isPrivate
+            ? ", a ClusterIP; its node ports serve only pods and nodes"
+            : ", a ClusterIP; from outside, use its node ports, or give the cluster a --load-balancer-pool"
         return .init(
             type: Self.ownAddressCondition,
             isTrue: true,

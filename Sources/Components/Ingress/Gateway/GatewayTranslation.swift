@@ -97,6 +97,9 @@ struct GatewayTranslation {
                 return self.read($0.spec?.listeners, in: $0, of: gateway, refusal: refusal, world: world)
             }
             let all = parent.listeners.lowerBound..<self.listeners.count
+            for index in all where self.listeners[index].refusal == nil {
+                self.listeners[index].refusal = service.refusal(of: self.listeners[index])
+            }
             self.sites.append(Site(gateway: parent, sets: own, service: service, listeners: all))
         }
         self.chooseAddresses(settings, services: services, takenPorts: takenPorts)
@@ -138,6 +141,9 @@ struct GatewayTranslation {
         }
         for route in self.documents.routes { self.attach(route, builder: &builder) }
         self.program(&builder)
+        for site in self.sites where site.service.isPrivate {
+            builder.keepInside(ports: site.listeners.compactMap { self.placements[$0]?.port })
+        }
         for site in self.sites {
             self.report(site, sharedAddresses: addresses, hasNodes: !nodes.isEmpty)
             // A deletion in the foreground waits until the Service is gone.

@@ -36,6 +36,7 @@ struct HAProxyConfiguration: Sendable {
         self.settings = table.settings ?? HAProxySettings()
         let trusted = self.settings.trustedProxies.compactMap { CIDR($0) }
         self.files[RequestRules.trustedFile] = trusted.map { "\($0)\n" }.joined()
+        self.files[RequestRules.insidersFile] = table.insiders?.compactMap(Self.source).joined()
         for port in table.ports { self.add(port, keyPairs: table.keyPairs) }
         for (head, lines) in self.sharedSections.sorted(by: { $0.key < $1.key }) { self.add(head, lines) }
         if !self.scripts.isEmpty {
@@ -53,6 +54,11 @@ struct HAProxyConfiguration: Sendable {
         let services = self.backends.map { $0.service?.port ?? "" }
         let parts = [self.text { _ in [] }] + files + services
         self.digest = HashName.sha256(parts.joined(separator: "\n") + (host.bundle ?? ""))
+    }
+
+    /// Returns the line of a list of clients; nil unless the text is an address or a range.
+    private static func source(_ text: String) -> String? {
+        (CIDR(text)?.description ?? IPAddress(text)?.description).map { $0 + "\n" }
     }
 
     /// False if it has no frontend, without which HAProxy does not start.

@@ -5,6 +5,8 @@ internal import Core
 struct RequestRules {
     /// The file that lists the CIDRs of the trusted proxies.
     static let trustedFile = "trusted.list"
+    /// The file that lists the clients of private ports.
+    static let insidersFile = "insiders.list"
     /// The number of addresses at the end of `X-Forwarded-For` among which the client is sought.
     private static let hopsMax = 5
     /// The limit on a path that needs normalizing, during which it grows and must still fit into a buffer.
@@ -15,8 +17,10 @@ struct RequestRules {
 
     /// The rules for the frontend at which the port's connections arrive.
     var connection: [String] {
-        guard self.settings.usesProxyProtocol else { return [] }
-        return ["tcp-request connection expect-proxy layer4 if { src -f \(Self.trustedFile) }"]
+        // The first rule must see the real peer, and not the one that a PROXY header names.
+        let refusal = "tcp-request connection reject unless { src -f \(Self.insidersFile) } || { src_is_local }"
+        let header = "tcp-request connection expect-proxy layer4 if { src -f \(Self.trustedFile) }"
+        return (self.port.isPrivate == true ? [refusal] : []) + (self.settings.usesProxyProtocol ? [header] : [])
     }
 
     /// The rules for the port's HTTP frontend.

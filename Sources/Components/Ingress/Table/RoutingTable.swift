@@ -15,6 +15,8 @@ package struct RoutingTable: Hashable, Codable, Sendable {
         var publicNumber: Int?
         /// True if it is behind the Service of an IngressClass.
         var isOfClass: Bool?
+        /// True if only `insiders` and the node itself may connect.
+        var isPrivate: Bool?
 
         /// True if `ownedHosts` apply. They do not where one Gateway has the port to itself.
         var hasOwnedHosts: Bool { self.publicNumber == nil || self.isOfClass == true }
@@ -61,6 +63,8 @@ package struct RoutingTable: Hashable, Codable, Sendable {
     var settings: HAProxySettings?
     /// The addresses of all nodes, to which no external backend may lead.
     var nodeAddresses: [String]?
+    /// The addresses and ranges of the cluster's pods and nodes; nil unless a port is private.
+    var insiders: [String]?
 
     /// Adds to a port, which is opened if need be.
     mutating func edit(port number: Int, isTLS: Bool, _ change: (inout Port) -> Void) {

@@ -26,6 +26,8 @@ struct TableBuilder {
     let owners: HostOwners
     var table = RoutingTable()
     private(set) var checks: KeyPairChecks
+    /// The ranges of pods, and the addresses of nodes, which a pod has when it connects to another node.
+    private let insiders: [String]
     private var patternCosts: [HostPattern: Int] = [:]
     private var shares: FairShares<String>
     /// The Secrets that are asked for and exist, each read once.
@@ -46,9 +48,13 @@ struct TableBuilder {
         self.checks.beginPass()
         self.table.settings = settings.proxy
         // Any other node could name the address of somebody's backend, to have it closed.
-        let nodes = world.list(CoreV1.Node.self).filter { NodeTrust(of: $0, ingressNodes: settings.nodes) >= .traffic }
+        let all = world.list(CoreV1.Node.self)
+        let nodes = all.filter { NodeTrust(of: $0, ingressNodes: settings.nodes) >= .traffic }
         let addresses = nodes.flatMap { $0.status.addresses.prefix(8) }
         self.table.nodeAddresses = addresses.compactMap { IPAddress($0.address)?.description }.sorted()
+        let internalAddresses = all.flatMap { $0.status.addresses.prefix(8) }
+            .filter { $0.type == .internalIP }.compactMap { IPAddress($0.address)?.description }
+        self.insiders = settings.podRanges.map(\.description) + internalAddresses.sorted()
         self.owners = HostOwners(demand.hosts, after: memory.claims)
         for key in Set(demand.keyPairs.values.joined()) {
             guard let data = world.get(CoreV1.Secret.self, key)?.data else { continue }
@@ -131,6 +137,14 @@ struct TableBuilder {
         guard attachment.holdsPasswords else { return self.table.keyPairs[name] = attachment.text }
         if self.table.passwords == nil { self.table.passwords = [:] }
         self.table.passwords?[name] = attachment.text
+    }
+
+    /// Closes some of the table's ports to all but the cluster's pods and nodes.
+    mutating func keepInside(ports: [Int]) {
+        for place in self.table.ports.indices where ports.contains(self.table.ports[place].number) {
+            self.table.ports[place].isPrivate = true
+            self.table.insiders = self.insiders
+        }
     }
 
     /// Serves a key pair for a host.

@@ -213,6 +213,7 @@ package struct IngressComponent: NodeComponent {
     private func controllerSettings(_ options: ClusterOptions) -> IngressSettings {
         var settings = self.routing
         settings.domain = options.networking.dnsDomain
+        settings.podRanges = options.podRanges
         if options.loadBalancers.pool != nil { settings.gatewayAddresses = .pool }
         if !options.loadBalancers.enabled || options.hasCloudProvider { settings.gatewayAddresses = .external }
         let own = options.ports.map(\.port) + [Self.sshPort, MetricsSection.storePort, DNSConfiguration.metricsPort]
