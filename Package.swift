@@ -629,7 +629,7 @@ let package = Package(
             "DashboardTests",
             ["Core", "Documents", "KubernetesAPI", "Transport", "KubernetesClient", "Dashboard", nio, logging]
         ),
-        tests("ShimTests", ["Wire", "RPCMessages", "Shim"]),
+        tests("ShimTests", ["Linux", "Wire", "RPCMessages", "Shim"]),
         tests(
             "ProxyTests",
             [

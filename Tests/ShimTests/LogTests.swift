@@ -1,3 +1,4 @@
+import Linux
 import Testing
 
 @testable import Shim
@@ -13,6 +14,18 @@ import Testing
         }
         if finish { encoder.finish(time: self.time, to: &output) }
         return String(decoding: output, as: UTF8.self)
+    }
+
+    @Test func aLinkInThePlaceOfALogIsNotFollowed() throws {
+        let directory = "/tmp/martlet-log-\(UInt32.random(in: 0...UInt32.max))"
+        try Files.makeDirectories(directory)
+        defer { try? Files.removeTree(directory) }
+        let log = try LogFile(path: directory + "/0.log")
+        try Files.write([], to: directory + "/canary")
+        try Files.rename(directory + "/0.log", to: directory + "/former")
+        try Files.replaceLink(directory + "/0.log", with: directory + "/canary")
+        log.write([1])
+        #expect(try Files.read(directory + "/canary") == [] && Files.read(directory + "/former") == [1])
     }
 
     @Test(

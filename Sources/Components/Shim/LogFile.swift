@@ -17,7 +17,9 @@ final class LogFile {
     }
 
     private func open() throws(SyscallError) {
-        let file = try Descriptor(path: self.path, [.writeOnly, .create, .append], mode: 0o640)
+        // A pod that mounts the logs can put a link or a named pipe in the file's place.
+        let flags: OpenFlags = [.writeOnly, .create, .append, .noFollow, .nonblocking]
+        let file = try Descriptor(path: self.path, flags, mode: 0o640)
         self.file = file
         self.identity = Files.identity(of: file)
     }
