@@ -90,6 +90,7 @@ protocol ReflectedSetting: AnySetting {
 extension Setting: ReflectedSetting {
     func makeDescriptor(at place: SettingPlace) -> SettingDescriptor {
         let rule = self.cell.rule
+        let isPath = self.cell.declaration.traits.contains(.path)
         return SettingDescriptor(
             self.cell.declaration,
             at: place,
@@ -98,6 +99,9 @@ extension Setting: ReflectedSetting {
             limits: rule?.limits ?? JSONObject()
         ) { json throws(InvalidSetting) in
             let value = try Value.Plain(json: json)
+            if isPath, json.string?.hasPrefix("~") == true {
+                throw InvalidSetting("begins with ~, which only a shell expands: write the whole path")
+            }
             if let objection = rule?.objection(value) { throw InvalidSetting(objection) }
             return (rule?.normalize(value) ?? value).json
         }

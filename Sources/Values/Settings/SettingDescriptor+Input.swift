@@ -27,8 +27,9 @@ extension SettingDescriptor {
     private func meaning(of value: JSONValue, isFromFlag: Bool, in directory: String?) -> JSONValue {
         let isEmpty = value == .string("") || value == .array([]) || value.object?.members.isEmpty == true
         if isEmpty { return self.takesAsValue(empty: value, isFromFlag: isFromFlag) ? value : .null }
-        // A node is started again from other directories.
-        guard let directory, self.traits.contains(.path), let path = value.string, !path.hasPrefix("/"), path != "-"
+        // A node is started again from other directories. A path with a tilde stays as it is, and is refused.
+        guard let directory, self.traits.contains(.path), let path = value.string, path != "-",
+            !path.hasPrefix("/"), !path.hasPrefix("~")
         else { return value }
         return .string("\(directory == "/" ? "" : directory)/\(path)")
     }
