@@ -5,6 +5,7 @@ internal import Linux
 package import Logging
 internal import Settings
 internal import Store
+internal import Transport
 
 /// Takes a cluster's objects from the built-in store to an external etcd, or back (`martlet move-store`).
 ///
@@ -93,6 +94,7 @@ package struct StoreMove {
         if let fault = StoreRecord(self.layout).fault(of: self.source) {
             throw BootstrapError(.file, await fault.finding(self.source, logger: self.logger))
         }
+        try await self.checkIsOutside(external)
         let identity = try await ClusterIdentity.prepare(self.source, now: self.clock.now(), logger: self.logger)
         let others = self.layout.peers.map(\.name).sorted()
         try await self.withClient(of: external) { etcd in
@@ -116,6 +118,20 @@ package struct StoreMove {
             self.console.line("The former store and its keys are kept in \(aside).")
         }
         try await self.start(on: external.name)
+    }
+
+    /// Throws if an etcd is at the address of a pod or a Service. After a reboot, it and the API would wait for each
+    /// other. One in the host's network, or behind a node port, cannot be told from others.
+    private func checkIsOutside(_ external: ExternalStore) async throws {
+        let ranges = self.source.podRanges + self.source.serviceRanges
+        for host in external.servers.compactMap({ HTTPURL(origin: $0)?.host }) {
+            let addresses = (try? await NameLookups.shared.addresses(of: host))?.compactMap { IPAddress($0) } ?? []
+            guard let range = ranges.first(where: { range in addresses.contains { range.contains($0) } }) else {
+                continue
+            }
+            let cause = "so the cluster could never start again: use an etcd outside of it. Nothing was changed"
+            throw BootstrapError(.badOption, "the etcd at \(host) is in this cluster's own range \(range), \(cause)")
+        }
     }
 
     /// Throws if an etcd has objects that may be in use.
