@@ -128,6 +128,21 @@ import Transport
         await connection.shutdown()
     }
 
+    @Test func aTwinThatIsImportedGivesAwayNoPrivateManifest() async throws {
+        let scene = try await ImageScene()
+        let first = try await scene.node("first")
+        let second = try await scene.node("second")
+        scene.registry.image.withLock { $0 = self.old }
+        try await scene.pull("private:1", on: first, credentials: ImageScene.credentials)
+        let twin = self.old.twin(layer: [1])
+        try await scene.add(twin, as: "app:1", to: first)
+        let settings = scene.settings(of: second, beside: [first])
+        let connection = try PeerConnection(to: first.peer, settings: settings, logger: ImageScene.logger)
+        #expect(try await connection.manifest(ImageDigest(of: twin.manifest)) == twin.manifest)
+        await #expect(throws: RuntimeError.self) { try await connection.manifest(ImageDigest(of: self.old.manifest)) }
+        await connection.shutdown()
+    }
+
     @Test(arguments: [false, true]) func anAnonymousPullDoesNotMakeAPrivateImagePublic(isTwin: Bool) async throws {
         let scene = try await ImageScene()
         let node = try await scene.node("own")

@@ -53,9 +53,12 @@ package struct ImageServer: Sendable {
 
     /// The blobs that other nodes may fetch, by their keys for one node.
     private func blobs(for node: String) throws -> [String: ImageDigest] {
-        let images = try self.store.index().images
-        // Any manifest can list any blob of the store as a layer, so another image does not make a blob public.
-        let digests = Set(images.flatMap(\.blobs)).subtracting(images.flatMap(\.privateBlobs))
+        let records = try self.store.index().records
+        // Any manifest can list any blob of the store as a layer, so another record does not make a blob public. The
+        // exception is a twin that is shared: whoever has brought it had the configuration.
+        let withheld = Set(records.flatMap(\.privateBlobs))
+            .subtracting(records.filter { $0.sharedNames != nil }.map(\.id))
+        let digests = Set(records.flatMap(\.blobs)).subtracting(withheld)
         return Dictionary(digests.map { (ImageSearch.key(of: $0, for: node), $0) }) { first, _ in first }
     }
 
