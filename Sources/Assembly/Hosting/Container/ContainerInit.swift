@@ -51,6 +51,14 @@ package enum ContainerInit {
     /// Does what the init system of a machine would have done.
     private static func prepare(_ options: ClusterOptions) throws {
         let system = LinuxSystemCalls()
+        // Two clusters in the host's cgroup v2 tree would each remove the other's pods.
+        if Self.seesHostCgroups {
+            try CurrentProcess.unshare(.cgroups)
+            // The kernel mounts cgroup2 only once at a path. The unmount must not reach the host.
+            try system.mount(Mount(source: "", target: "/sys", flags: [.recursive, .private]))
+            try system.unmount(ControlGroups.root)
+            try system.mount(Mount(source: "cgroup2", target: ControlGroups.root, type: "cgroup2"))
+        }
         let mounts = try system.mountTable()
         try system.mount(Mount(source: "", target: "/", flags: [.recursive, .shared]))
         // The state of the last run must not outlive it.
@@ -62,5 +70,14 @@ package enum ContainerInit {
         if mounts.entries.contains(where: { $0.type == "cgroup" && $0.root != "/" }) {
             try CurrentProcess.unshare(.cgroups)
         }
+    }
+
+    /// True with cgroup v2 if the container has a cgroup, but no namespace for it, as with `--cgroupns=host`. Only the
+    /// real root has no `cgroup.type`.
+    private static var seesHostCgroups: Bool {
+        let root = ControlGroups.root
+        let own = (Files.line("/proc/self/cgroup") ?? "").split(separator: "\n")
+        return Files.exists("\(root)/cgroup.controllers") && !Files.exists("\(root)/cgroup.type")
+            && !own.contains("0::/")
     }
 }
