@@ -115,6 +115,7 @@ extension ControlPlaneNode {
         try await withThrowingTaskGroup(of: Void.self) { group in
             group.addPart("store") { try await Self.waitForEnd(of: member) }
             group.addLoop("quota watch") { try await member.reclaimSpace(clock: self.clock) }
+            group.addLoop("store syncs") { try await SyncWatch(self.layout, member: member).run(clock: self.clock) }
             group.addLoop("directory watch") {
                 // Open files outlive their directory, and would take writes that no start can find again.
                 while !record.isEmpty { try await self.clock.tick(every: NodeContext.reconcileInterval) }

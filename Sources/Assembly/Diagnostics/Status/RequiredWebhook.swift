@@ -1,19 +1,28 @@
 internal import KubernetesAPI
 internal import KubernetesClient
+internal import Transport
 
-/// An admission webhook in the cluster whose failure makes the API refuse the requests that it covers.
+/// An admission webhook whose failure makes the API refuse the requests that it covers.
 struct RequiredWebhook: Sendable {
+    enum Server: Hashable, Sendable {
+        case service(ObjectKey)
+        case url(HTTPURL)
+    }
+
     let name: String
     /// Its configuration, as kubectl names it: `mutatingwebhookconfiguration/NAME`.
     let configuration: String
-    let service: ObjectKey
+    let server: Server
 
     private init?(_ webhook: some Webhook, in configuration: String) {
-        guard webhook.failurePolicy != .ignore, !webhook.rules.isEmpty, let service = webhook.clientConfig.service
+        let target = webhook.clientConfig
+        let service = target.service.map { Server.service(ObjectKey(namespace: $0.namespace, name: $0.name)) }
+        guard webhook.failurePolicy != .ignore, !webhook.rules.isEmpty,
+            let server = service ?? target.url.flatMap({ HTTPURL($0) }).map(Server.url)
         else { return nil }
         self.name = webhook.name
         self.configuration = configuration
-        self.service = ObjectKey(namespace: service.namespace, name: service.name)
+        self.server = server
     }
 
     /// Lists the mutating and the validating ones.

@@ -2,6 +2,7 @@ internal import Blocking
 internal import Core
 internal import KubernetesAPI
 internal import KubernetesClient
+internal import Transport
 
 /// The things that `martlet status` tries before it says that all is well. None of them leaves anything behind.
 struct StatusTrials: Sendable {
@@ -98,16 +99,34 @@ struct StatusTrials: Sendable {
     private func webhooks() async -> Trial {
         await self.attempt("webhooks", failure: "the admission webhooks cannot be read") {
             let webhooks = try await RequiredWebhook.list(with: self.client)
-            guard !webhooks.isEmpty else {
-                return Trial("webhooks", skipped: "no request depends on one in the cluster")
+            guard !webhooks.isEmpty else { return Trial("webhooks", skipped: "no request depends on one") }
+            let groups = Dictionary(grouping: webhooks, by: \.server).values.sorted { $0[0].name < $1[0].name }
+            let findings = await groups.mapAtOnce { users in
+                await self.fault(of: users[0].server).map { RequiredWebhook.finding(about: users, cause: $0) }
             }
-            var findings: [Finding] = []
-            for (service, users) in Dictionary(grouping: webhooks, by: \.service).sorted(by: { $0.key < $1.key }) {
-                guard let fault = try await self.fault(ofService: service) else { continue }
-                findings.append(RequiredWebhook.finding(about: users, cause: "the Service \(service) \(fault)"))
-            }
-            return Trial("webhooks", "\(webhooks.count), with ready endpoints", findings: findings)
+            return Trial("webhooks", "\(webhooks.count), with ready endpoints", findings: findings.compactMap(\.self))
         }
+    }
+
+    private func fault(of server: RequiredWebhook.Server) async -> String? {
+        do {
+            switch server {
+            case .service(let key): return try await self.fault(ofService: key).map { "the Service \(key) \($0)" }
+            case .url(let url): return try await self.fault(ofHost: url).map { "\(url.origin): \($0)" }
+            }
+        } catch {
+            return "\(error)"
+        }
+    }
+
+    /// Returns the reason why no address of a URL's host takes a connection; nil if one does, or if a proxy is between.
+    private func fault(ofHost url: HTTPURL) async throws -> String? {
+        guard try self.options.proxySettings.proxy(for: url) == nil else { return nil }
+        let addresses = try await NameLookups.shared.addresses(of: url.host).compactMap { IPAddress($0) }
+        let failures = await addresses.mapAtOnce {
+            await NetworkProbe(.connection(port: url.port), $0).failure(from: nil, timeout: Self.timeout / 2)
+        }
+        return failures.contains(nil) ? nil : failures.first ?? nil
     }
 
     /// Returns the reason why no connection to a Service can be made; nil if there is none.

@@ -14,6 +14,8 @@ package struct FindingRecord: Sendable {
         case kubeconfig
         /// The reason why NetworkPolicies are not enforced.
         case policies
+        /// The slowness of the store's disk.
+        case syncs
 
         /// The topics that are about a node at work, and not about what keeps it from starting.
         package static var running: [Topic] { Self.allCases.filter { $0 != .start } }

@@ -45,7 +45,7 @@ struct FileGrants {
             self.notes += ["\(host)/\(DirectoryMarker.fileName)", ClusterLayout.hostNames(in: host).path]
         }
         self.records += StoreRecord(layout).outerPaths
-        self.records += [FindingRecord.Topic.predecessors, .kubeconfig].map { FindingRecord(layout, $0).path }
+        self.records += [FindingRecord.Topic.predecessors, .kubeconfig, .syncs].map { FindingRecord(layout, $0).path }
         self.records += [layout.otherMembers.path, SpareKeys(directory: layout.pki).file.path]
         self.auditLog = options.auditLogPath
         if let auditLog { self.directories.append(Files.parent(auditLog)) }

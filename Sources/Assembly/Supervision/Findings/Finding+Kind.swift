@@ -2,7 +2,8 @@ extension Finding {
     /// The kind of a finding. Scripts depend on these names, which the guide's page on recovery lists.
     package enum Kind: String, Codable, CaseIterable, Sendable {
         // The machine
-        case machineOff, preflight, diskFull, diskReadOnly, diskHung, diskMissing, diskStale, clockWrong, addressLost
+        case machineOff, preflight, diskFull, diskReadOnly, diskHung, diskSlow, diskMissing, diskStale, clockWrong
+        case addressLost
         case cgroupMissing, sysctlOff, firewall, conntrackFull, mtu, rangeCollision, hostPathConflict, portUnpublished
 
         // The node

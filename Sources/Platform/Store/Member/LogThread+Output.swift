@@ -50,6 +50,9 @@ extension LogThread {
     /// Persists a `Ready`. Returns false, and keeps it for a retry, if the disk is full. Any other failure is fatal,
     /// especially that of a sync.
     private func write(_ ready: Ready) throws -> Bool {
+        let metrics = self.context.status.metrics
+        metrics.pace.withLock { $0.beginWrite() }
+        defer { metrics.pace.withLock { $0.endWrite() } }
         do {
             if let snapshot = ready.snapshot { try self.install(snapshot, ready.hardState) }
             let sync = try self.log.append(
@@ -57,7 +60,10 @@ extension LogThread {
                 entries: ready.entries,
                 mustSync: ready.mustSync
             )
-            if let sync { self.context.status.metrics.logSync.record(sync) }
+            if let sync {
+                metrics.logSync.record(sync)
+                metrics.pace.withLock { $0.record(sync: sync) }
+            }
         } catch  where StoreError(storage: error).isFullDisk {
             if self.unwritten == nil {
                 self.context.logger.error(

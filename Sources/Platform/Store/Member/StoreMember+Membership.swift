@@ -1,5 +1,6 @@
 internal import Raft
 internal import Storage
+internal import Synchronization
 
 // The membership as the process that embeds a member sees and changes it. Changes are passed on to the leader.
 extension StoreMember {
@@ -18,6 +19,9 @@ extension StoreMember {
 
     /// True while a full disk stalls this member's writes.
     package var isDiskFull: Bool { self.status.isDiskFull }
+
+    /// The pace of this member's disk.
+    package var syncPace: SyncPace { self.status.metrics.pace.withLock { $0 } }
 
     /// The revision that this member has applied. It needs no quorum, and so may be behind the cluster's.
     package var appliedRevision: Int64 { self.header().revision }

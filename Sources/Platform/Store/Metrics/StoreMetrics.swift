@@ -7,6 +7,8 @@ final class StoreMetrics: Sendable {
     let registry = MetricRegistry()
     /// The WAL fsync latency.
     let logSync: Metric<Histogram>
+    /// The recent syncs of the WAL. Only the log's thread changes it, so that its lock is hardly ever waited for.
+    let pace = Mutex(SyncPace())
     /// The commit latency of the state file.
     let stateCommit: Metric<Histogram>
     /// Proposals of this member that are under way or wait for a leader.

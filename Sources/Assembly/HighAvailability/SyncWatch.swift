@@ -1,0 +1,40 @@
+internal import Core
+package import Store
+
+/// Tells `martlet status` if the store's syncs are slow, and holds its `Loop` up while one does not end.
+package struct SyncWatch: Sendable {
+    private let layout: ClusterLayout
+    private let member: StoreMember
+
+    package init(_ layout: ClusterLayout, member: StoreMember) {
+        self.layout = layout
+        self.member = member
+    }
+
+    /// Runs until the task is cancelled.
+    package func run(clock: any WallClock) async throws {
+        let record = FindingRecord(self.layout, .syncs)
+        record.write([])
+        var former = self.member.syncPace
+        while true {
+            try await clock.tick(every: LoopTable.interval)
+            let pace = self.member.syncPace
+            if pace.pendingWrite != nil, pace.pendingWrite == former.pendingWrite {
+                Loop.addObstacle(to: "sync") { [layout] in "it waits for the disk of \(layout.store)" }
+            } else {
+                Loop.removeObstacle(to: "sync")
+            }
+            if pace.slowness != former.slowness { record.write(pace.slowness.map { [self.finding($0)] } ?? []) }
+            former = pace
+        }
+    }
+
+    private func finding(_ duration: Duration) -> Finding {
+        Finding(
+            .diskSlow,
+            "the disk of \(self.layout.store) is slow, and every write to the API waits for it",
+            cause: "a sync has taken \(duration.components.seconds) s or more; it should take a few milliseconds",
+            steps: [.wait("find the program that keeps the disk busy, or give the store a faster one")]
+        )
+    }
+}
