@@ -1,5 +1,6 @@
 import Documents
 import KubernetesAPI
+import TestSupport
 import Testing
 import Transport
 
@@ -51,6 +52,21 @@ struct ExtremeValueTests {
             let created = try await server.send("POST", CustomDefinition.tabs, CustomDefinition.object("b", spec: deep))
             #expect(created.status == 400)
             #expect(try await server.send("GET", CustomDefinition.tabs)["items"]?.array?.count == 1)
+        }
+    }
+
+    /// The warning of Pod Security names each container four times.
+    @Test func longWarningsAreCut() async throws {
+        try await TestServer.run { server in
+            let labels = #"{"metadata":{"labels":{"pod-security.kubernetes.io/warn":"restricted"}}}"#
+            #expect(try await server.mergePatch(Self.core, labels).status == 200)
+            let containers = (0..<200).map { #"{"name":"c\#($0)","image":"i"}"# }.joined(separator: ",")
+            let template = #"{"metadata":{"name":"a"},"template":{"spec":{"containers":[\#(containers)]}}}"#
+            let length = try await eventualValue("the label takes effect") {
+                let answer = try await server.send("POST", Self.core + "/podtemplates?dryRun=All", template)
+                return answer.headers.first("warning")?.replacing("\\", with: "").utf8.count
+            }
+            #expect(length == #"299 - """#.utf8.count + 256)
         }
     }
 

@@ -3,10 +3,8 @@ internal import Synchronization
 
 /// A request's client warnings and audit annotations. Duplicates from a retried write count once.
 final class RequestNotes: Sendable {
-    private static let warningsMax = 64
-
     private struct State {
-        var warnings: [String] = []
+        var warnings = WarningList()
         var annotations: [String: String] = [:]
         var audit: AuditRecord?
         var excusedTime = Duration.zero
@@ -29,7 +27,7 @@ final class RequestNotes: Sendable {
     }
 
     /// The warnings, in the order in which they were first added.
-    var warnings: [String] { self.state.withLock { $0.warnings } }
+    var warnings: [String] { self.state.withLock { $0.warnings.texts } }
     var annotations: [String: String] { self.state.withLock { $0.annotations } }
 
     /// The time spent in admission webhooks and in the queues of flow control, which is not the server's own latency.
@@ -46,12 +44,7 @@ final class RequestNotes: Sendable {
 
     func reject() { self.state.withLock { $0.isRejected = true } }
 
-    func warn(_ text: String) {
-        self.state.withLock { state in
-            guard state.warnings.count < Self.warningsMax, !state.warnings.contains(text) else { return }
-            state.warnings.append(text)
-        }
-    }
+    func warn(_ text: String) { self.state.withLock { $0.warnings.add(text) } }
 
     func annotate(_ key: String, _ value: String) {
         self.state.withLock { $0.annotations[key] = value }

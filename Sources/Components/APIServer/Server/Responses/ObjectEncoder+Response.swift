@@ -19,7 +19,9 @@ extension ObjectEncoder {
             headers: ["content-type": self.representation.contentType(isStream: false)],
             body: body
         )
-        for warning in warnings { response.addWarning(warning) }
+        var list = WarningList()
+        for warning in warnings { list.add(warning) }
+        for warning in list.texts { response.addWarning(warning) }
         return response
     }
 }
