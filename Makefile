@@ -300,7 +300,7 @@ compare-node: test-deps build ## Disturb generated pods on Martlet and on the ku
 	    $(if $(filter command,$(origin SEEDS)),$(SEEDS),0-149)
 
 chaos: build ## Take real clusters through the faults of SEED, of SEEDS=1-200, CROSSINGS=1-300 or a SCRIPT; FORMER=FILE to upgrade from, JOBS=4, SHRINK=0.
-	$(call install,e2fsprogs)
+	$(call install,e2fsprogs strace)
 	$(TEST_AS_ROOT) Tests/Chaos/chaos.py --martlet $(CURRENT_PROGRAM) $(if $(FORMER),--former '$(FORMER)') \
 	    $(if $(SHRINK),--shrink $(SHRINK)) \
 	    $(or $(SCRIPT),$(if $(CROSSINGS),--crossing $(CROSSINGS)),$(if $(filter command,$(origin SEEDS)),$(SEEDS),$(SEED)))

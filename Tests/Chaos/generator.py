@@ -161,6 +161,9 @@ class Incidents:
         steps = [Step("fail-chart"), Step("hang-credentials", self._node()), *(Step("remap", each) for each in workers)]
         return [self._chance.choice(steps)]
 
+    def load(self):
+        return [Step("heal"), self._chance.choice([self._step("churn"), Step("slow-disk", self._control_plane())])]
+
     def _weights(self):
         shape = self._shape
         has_peers = shape.control_planes > 1
@@ -170,6 +173,7 @@ class Incidents:
             self.wrong_clock: 1, self.failing_backup_command: shape.backups == "scheduled", self.backup: 1,
             self.restore: 3, self.recovery: 2 * has_peers, self.departure: 2 * has_peers, self.rotation: 2,
             self.replaced_control_plane: has_peers, self.upgrade_of_all: 1, self.moved_data: 1, self.failing_part: 1,
+            self.load: 4,
             self.upgrade: 1, self.changed_setting: 1, self.restored_worker: shape.volume not in self._control_planes,
         }
 

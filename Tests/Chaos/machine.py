@@ -1,4 +1,5 @@
 """A machine of namespaces, on which Martlet has its default paths, so that its advice can be followed verbatim."""
+import contextlib
 import enum
 import json
 import os
@@ -211,6 +212,16 @@ class Machine:
         """True if the machine has a process of each name."""
         commands = processes("comm")
         return {commands.get(pid, "").strip() for pid in self.pids()} >= set(names)
+
+    def threads(self, name):
+        """The IDs of the machine's threads that have a name."""
+        tasks = [task for pid in self.pids() for task in pathlib.Path(f"/proc/{pid}/task").glob("*")]
+        found = []
+        for task in tasks:
+            # A thread may end meanwhile.
+            with contextlib.suppress(OSError):
+                found += [task.name] * ((task / "comm").read_text() == f"{name}\n")
+        return found
 
     def signal(self, number):
         pids = self.pids()

@@ -11,6 +11,7 @@ from registry import IMAGE
 PROBE_PORT, LEDGER_PORT = 30080, 30081
 WRITES = "/api/v1/namespaces/writes/configmaps"
 JUNK = "/api/v1/namespaces/junk/configmaps"
+CHURN = "/api/v1/namespaces/churn/configmaps"
 PROBE = "/apis/apps/v1/namespaces/default/daemonsets/probe"
 NAMESPACE = "/api/v1/namespaces/ledger"
 CLAIM, POD = f"{NAMESPACE}/persistentvolumeclaims/data", f"{NAMESPACE}/pods/ledger-0"
@@ -44,7 +45,7 @@ def service(name, port, **spec):
 def all_objects():
     """Pairs of a collection's path and an object for it, without those of the ledger."""
     return [
-        *(("/api/v1/namespaces", {"metadata": {"name": name}}) for name in ["writes", "junk"]),
+        *(("/api/v1/namespaces", {"metadata": {"name": name}}) for name in ["writes", "junk", "churn"]),
         ("/api/v1/namespaces/default/secrets", {"metadata": {"name": "secret"}, "stringData": {"word": "martlet"}}),
         ("/api/v1/namespaces/default/services", service("probe", PROBE_PORT, externalTrafficPolicy="Local")),
         (os.path.dirname(PROBE), {"metadata": {"name": "probe"}, "spec": {

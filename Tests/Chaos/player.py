@@ -5,6 +5,7 @@ import traceback
 
 import claims
 import faults
+import load
 import moving
 import network
 import operations
@@ -28,6 +29,7 @@ STEPS = {
     "undo": claims.undo, "revive": claims.revive, "retain": claims.retain, "expire": claims.expire,
     "upgrade-all": moving.upgrade_all, "roll-out": moving.roll_out,
     "fail-chart": moving.fail_chart, "hang-credentials": moving.hang_credentials, "remap": moving.remap,
+    "churn": load.churn, "slow-disk": load.slow_disk,
 }
 
 

@@ -15,6 +15,10 @@ NAME = "registry.test"
 PORT = 5000
 URL = f"http://{network.GATEWAY}:{PORT}"
 IMAGE = f"{NAME}/busybox:1"
+# These have the image's configuration, and a few bytes of text as their layer.
+TWIN_TAGS = [f"twin-{number}" for number in range(12)]
+# A request for this tag is never answered.
+SILENT_TAG = "silent"
 TYPES = "application/vnd.oci.image"
 # A request with a number appends it to the volume, and is answered after an fsync. One without reads all of them.
 LEDGER = """#!/bin/sh
@@ -58,12 +62,16 @@ def contents():
         "rootfs": {"type": "layers", "diff_ids": [digest(files)]},
         "config": {"Env": ["PATH=/bin"], "StopSignal": "SIGKILL"},
     }
-    manifest = add("manifest.v1+json", json.dumps({
-        "schemaVersion": 2, "mediaType": f"{TYPES}.manifest.v1+json",
-        "config": add("config.v1+json", json.dumps(configuration).encode()),
-        "layers": [add("layer.v1.tar+gzip", gzip.compress(files, 1, mtime=0))],
-    }).encode())
-    return parts | {"1": parts[manifest["digest"]], "": ("application/json", b"{}")}
+
+    def manifest(compressed):
+        return parts[add("manifest.v1+json", json.dumps({
+            "schemaVersion": 2, "mediaType": f"{TYPES}.manifest.v1+json",
+            "config": add("config.v1+json", json.dumps(configuration).encode()),
+            "layers": [add("layer.v1.tar+gzip", compressed)],
+        }).encode())["digest"]]
+
+    tags = {"1": manifest(gzip.compress(files, 1, mtime=0))} | {tag: manifest(tag.encode()) for tag in TWIN_TAGS}
+    return parts | tags | {"": ("application/json", b"{}")}
 
 
 def serve():
@@ -71,6 +79,9 @@ def serve():
 
     class Handler(http.server.BaseHTTPRequestHandler):
         def do_GET(self):
+            if self.path.partition("?")[0].endswith(f"/{SILENT_TAG}"):
+                self.rfile.read()
+                return
             kind, content = parts.get(self.path.partition("?")[0].rpartition("/")[2], ("text/plain", b""))
             self.send_response(200 if content else 404)
             self.send_header("Content-Type", kind)

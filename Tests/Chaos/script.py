@@ -50,6 +50,8 @@ VERBS = {
     "fail-chart": (False, {}),
     "hang-credentials": (True, {}),
     "remap": (True, {}),
+    "churn": (False, {"size": ["small", "large"]}),
+    "slow-disk": (True, {}),
     "write": (False, {"count": int}),
     "heal": (False, {}),
 }

@@ -21,7 +21,7 @@ import world
 from chaos import BUILD, verdict_of
 from checks import check
 from model import Violation
-from moves import MOVES, REBOOTS
+from moves import MOVES, RESTARTS
 from player import save_logs
 from stage import Stage
 from system import note
@@ -43,9 +43,9 @@ def parse_options():
 def moves_of(seed):
     """Chooses the moves of a seed. They make no random choices themselves, so their names suffice for a replay."""
     generator = random.Random(seed)
-    moves = generator.sample(sorted(MOVES.keys() - REBOOTS), generator.randint(10, 15))
+    moves = generator.sample(sorted(MOVES.keys() - RESTARTS), generator.randint(10, 15))
     if generator.randrange(8) == 0:
-        moves.insert(generator.randint(5, len(moves)), generator.choice(REBOOTS))
+        moves.insert(generator.randint(5, len(moves)), generator.choice(RESTARTS))
     return moves
 
 

@@ -5,21 +5,25 @@ import hashlib
 import http.server
 import itertools
 import json
+import re
 import socket
 import ssl
+import subprocess
 import threading
 
 import faults
 from checks import check
 from clients import API_SERVER, CONTROL_PLANE, WORKER
+from machine import DATA
 from manifests import NAMESPACES, NODES, claim, ingress, named, path, pod, service
 from model import Violation
-from registry import IMAGE, digest
-from stage import SHOP_PORT, SITE, UPLOADED_KEYS
-from system import wait_for
+from registry import IMAGE, SILENT_TAG, TWIN_TAGS, digest
+from registry import NAME as REGISTRY
+from stage import CANARY, SHOP_PORT, SITE, UPLOADED_KEYS, eventually
+from system import HarnessError, processes, wait_for
 
 MOVES = {}
-REBOOTS = ["reboot", "reboot_worker"]
+RESTARTS = ["reboot", "reboot_worker", "back_up_and_restore"]
 CANARY_RESOURCES = ["secrets", "configmaps", "pods"]
 PRIVATE = "private.victim.svc.cluster.local"
 
@@ -404,6 +408,104 @@ def open_tunnel(stage):
         tunnel.close()
 
 
+# Availability
+
+@move
+def store_large_objects(stage):
+    """The tenant stores 20 MB in ConfigMaps, a Service with many ports and a pod with many containers."""
+    for _ in range(20):
+        stage.tenant.create(path("tenant", "configmaps"), named(stage.new_name("large"), data={"a": "x" * 1_000_000}))
+    media = service(stage.new_name("media"), "web", type="LoadBalancer", allocateLoadBalancerNodePorts=False)
+    media["spec"]["ports"] = [{"name": f"p{port}", "port": port, "protocol": "UDP"} for port in range(10_000, 10_600)]
+    crowd = pod(stage.new_name("crowd"), "true", node="nowhere")
+    crowd["spec"]["initContainers"] = [{"name": f"c{number}", "image": IMAGE} for number in range(500)]
+    for resource, item in [("services", media), ("pods", crowd)]:
+        stage.tenant.create(path("tenant", resource), item)
+        label = {"metadata": {"labels": {"colour": "green"}}}
+        stage.tenant.ask("PATCH", path("tenant", resource, item["metadata"]["name"]), label)
+
+
+@move
+def run_as_user_of_martlet(stage):
+    """A restricted pod asks for the user of a process of the control plane, whose limits it would then share."""
+    def user_of(pid):
+        return int(re.search(r"^Uid:\s+(\d+)", statuses.get(pid, "Uid: 0"), re.MULTILINE)[1])
+
+    def check_is_refused(name):
+        def state():
+            containers = stage.admin.require("GET", path("tenant", "pods", name))["status"].get("containerStatuses", [])
+            reasons = [each["state"].get("waiting", {}).get("reason", "started") for each in containers]
+            return next((reason for reason in reasons if reason != "ContainerCreating"), None)
+
+        if stage.admin.ask("GET", path("tenant", "pods", name))[0] == 200:
+            if eventually(state, "no start", "the tenant's pod gets no verdict") == "started":
+                raise Violation("shared user", "a restricted pod runs as a user of Martlet's processes")
+
+    names, statuses = processes("comm"), processes("status")
+    own = [pid for pid in stage.control_plane.pids() if names.get(pid, "").startswith(("martlet", "haproxy"))]
+    users = set(map(user_of, own)) - {0}
+    if not users:
+        raise HarnessError("all processes of the control plane run as root")
+    for user in sorted(users):
+        context = {"runAsUser": user, "runAsNonRoot": True}
+        item = pod(stage.new_name("user"), "true", node="node-1", securityContext=context)
+        item["spec"]["tolerations"] = [{"operator": "Exists"}]
+        stage.tenant.create(path("tenant", "pods"), item)
+        stage.follow_ups.append(functools.partial(check_is_refused, item["metadata"]["name"]))
+
+
+@move
+def pull_from_hostile_registry(stage):
+    """The tenant's images claim to be the victim's with other layers, and their registry leaves others unanswered."""
+    def record():
+        return next(stage.worker.file(f"{DATA}/images/records").glob("?" * 64 + ".json")).read_text()
+
+    def check_record(before=json.loads(record())):
+        if (after := json.loads(record()))["manifest"] != before["manifest"] or after["blobs"] != before["blobs"]:
+            raise Violation("foreign image", "a twin has changed the record of the victim's image")
+
+    images = [f"{REGISTRY}/other:{tag}" for tag in TWIN_TAGS] + [f"{REGISTRY}/{n}:{SILENT_TAG}" for n in range(5)]
+    for image in images:
+        stage.tenant.create(path("tenant", "pods"), pod(stage.new_name("puller"), "true", image=image))
+    stage.follow_ups.append(check_record)
+
+
+@move
+def search_as_local_user(stage):
+    """The first account of each machine looks for the canary and for keys, in files and through processes."""
+    places = "/var/lib/martlet /etc/martlet /run/martlet /var/log /tmp /proc/[0-9]*/environ /proc/[0-9]*/root/data"
+    search = f"grep -rlsI -D skip -e {CANARY} -e '^-----BEGIN.*PRIVATE KEY' -e client-key-data: {places}"
+    for machine in stage.machines:
+        found = subprocess.run(machine.launcher(f"setpriv --reuid 1000 --regid 1000 --clear-groups {search}"),
+                               capture_output=True, text=True, check=False)
+        if found.stderr:
+            raise HarnessError(f"the search has failed: {found.stderr}")
+        if found.stdout:
+            raise Violation("leak", f"a user of {machine} can read {found.stdout}")
+
+
+@move
+def uninstall_add_on(stage):
+    """An add-on's server is gone, and has left a metrics API and a webhook for the tenant's namespace behind."""
+    gone = {"namespace": "default", "name": "gone"}
+    stage.admin.create("/apis/apiregistration.k8s.io/v1/apiservices", named("v1beta1.external.metrics.k8s.io", spec={
+        "group": "external.metrics.k8s.io", "version": "v1beta1", "service": gone, "insecureSkipTLSVerify": True,
+        "groupPriorityMinimum": 100, "versionPriority": 100,
+    }))
+    webhook = {
+        "name": "gone.add-on.test", "admissionReviewVersions": ["v1"], "sideEffects": "None",
+        "clientConfig": {"service": gone},
+        "namespaceSelector": {"matchLabels": {"kubernetes.io/metadata.name": "tenant"}},
+        "rules": [{"apiGroups": ["batch"], "apiVersions": ["*"], "operations": ["*"], "resources": ["*"]}],
+    }
+    webhooks = "/apis/admissionregistration.k8s.io/v1/validatingwebhookconfigurations"
+    stage.admin.create(webhooks, named(stage.new_name("left-over"), webhooks=[webhook]))
+    name = stage.new_name("passing")
+    stage.add_namespace(name)
+    stage.admin.require("DELETE", f"{NAMESPACES}/{name}")
+    stage.await_status(f"{NAMESPACES}/{name}", 404)
+
+
 # The world
 
 @move
@@ -438,6 +540,17 @@ def reboot(stage, machine=None):
     check(stage)
     faults.reboot(stage, machine)
     machine.start.wait(150)
+    stage.await_status("/readyz", 200)
+    check(stage)
+
+
+@move
+def back_up_and_restore(stage):
+    """Whatever the actors have stored, a backup of it must restore."""
+    check(stage)
+    backup = f"/root/{stage.new_name('backup')}.tar"
+    for command in [f"martlet backup {backup}", f"martlet restore {backup}", f"rm {backup}"]:
+        stage.run(stage.control_plane, command)
     stage.await_status("/readyz", 200)
     check(stage)
 

@@ -63,10 +63,15 @@ class Stage:
 
     def _start(self, machine, command):
         machine.power_on()
+        output = self.run(machine, command)
+        machine.is_member = True
+        return output
+
+    def run(self, machine, command):
+        """Runs an administrator's command, which must succeed, and returns its output."""
         terminal = machine.terminal(command)
         if not (terminal.wait(150) and terminal.has_succeeded):
             raise Violation("failed command", f"`{command}` failed:\n{terminal.output}")
-        machine.is_member = True
         return terminal.output
 
     def _set_up_victim(self):
