@@ -16,17 +16,23 @@ package final class GRPCRouter: HTTPHandler {
 
     private let methods = Mutex<[String: Method]>([:])
     private let messageBytesMax: Int
+    private let priority: TaskPriority?
     private let admit: @Sendable (RPCContext) async throws -> Void
 
     /// Creates a router without methods that accepts request messages of up to `messageBytesMax` bytes. If `admit`
     /// throws, the call fails with that status. Direct calls bypass `admit`.
+    /// - Parameter priority: that of the handlers' tasks; nil for the usual one.
     package init(
         messageBytesMax: Int = 4 * 1024 * 1024,
+        priority: TaskPriority? = nil,
         admit: @escaping @Sendable (RPCContext) async throws -> Void = { _ in }
     ) {
         self.messageBytesMax = messageBytesMax
+        self.priority = priority
         self.admit = admit
     }
+
+    package func priority(of request: HTTPServerRequest) -> TaskPriority? { self.priority }
 
     /// Adds a method by its path, with its messages as bytes. A later method with the same path replaces an earlier
     /// one.

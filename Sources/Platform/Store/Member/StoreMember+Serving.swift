@@ -12,7 +12,8 @@ extension StoreMember {
     ) async throws {
         let (peerFailure, failed) = AsyncThrowingStream.makeStream(of: Void.self)
         // An unstructured task outlives cancellation: the requests that are being finished need the other members.
-        let peerTask = Task {
+        // With a high priority, it shares no thread with an API server's requests, which could cause elections.
+        let peerTask = Task(priority: .high) {
             do { try await peers() } catch { failed.finish(throwing: error) }
         }
         let result = await withThrowingTaskGroup(of: Void.self) { group in

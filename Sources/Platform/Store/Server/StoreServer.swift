@@ -88,7 +88,7 @@ package final class StoreServer: Sendable {
 
     /// Serves a member's peers and keeps its connections to them, until the task is cancelled.
     package static func servePeers(_ configuration: Configuration, member: StoreMember, logger: Logger) async throws {
-        let router = GRPCRouter(messageBytesMax: Self.peerMessageBytesMax)
+        let router = GRPCRouter(messageBytesMax: Self.peerMessageBytesMax, priority: .high)
         PeerService(member: member, logger: logger).register(on: router)
         var limits = HTTPLimits()
         // Raft streams never end by themselves, so draining them is pointless.
