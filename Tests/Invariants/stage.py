@@ -35,9 +35,10 @@ def eventually(condition, rule, text):
 
 class Stage:
     def __init__(self, cgroup):
+        # The disks have room for the store's default quota, which the tenant's large objects use more and more of.
         self.machines = self.control_plane, self.worker = [
             Machine(f"node-{number}", is_control_plane=number == 1, own_disk=None, cgroup=cgroup,
-                    configuration=NO_SETTINGS, has_own_clock=False)
+                    configuration=NO_SETTINGS, has_own_clock=False, gibibytes=4)
             for number in [1, 2]
         ]
         self.canaries = {CANARY: "the victim's canary"}
