@@ -101,28 +101,39 @@ struct StatusTrials: Sendable {
             let webhooks = try await RequiredWebhook.list(with: self.client)
             guard !webhooks.isEmpty else { return Trial("webhooks", skipped: "no request depends on one") }
             let groups = Dictionary(grouping: webhooks, by: \.server).values.sorted { $0[0].name < $1[0].name }
-            let findings = await groups.mapAtOnce { users in
-                await self.fault(of: users[0].server).map { RequiredWebhook.finding(about: users, cause: $0) }
-            }
-            return Trial("webhooks", "\(webhooks.count), with ready endpoints", findings: findings.compactMap(\.self))
+            let findings = await groups.mapAtOnce { await self.finding(about: $0) }
+            return Trial(
+                "webhooks",
+                "\(webhooks.count), whose servers are there",
+                findings: findings.compactMap(\.self)
+            )
         }
     }
 
-    private func fault(of server: RequiredWebhook.Server) async -> String? {
+    /// Tries the server that some webhooks have in common.
+    private func finding(about users: [RequiredWebhook]) async -> Finding? {
         do {
-            switch server {
-            case .service(let key): return try await self.fault(ofService: key).map { "the Service \(key) \($0)" }
-            case .url(let url): return try await self.fault(ofHost: url).map { "\(url.origin): \($0)" }
-            }
+            let fault =
+                switch users[0].server {
+                case .service(let key): try await self.fault(ofService: key).map { "the Service \(key) \($0)" }
+                case .url(let url): try await self.fault(ofHost: url).map { "\(url.origin): \($0)" }
+                }
+            return fault.map { RequiredWebhook.finding(about: users, cause: $0) }
         } catch {
-            return "\(error)"
+            // This says nothing about the webhook, so its removal must not be suggested.
+            return Self.finding("the webhook \(users[0].name) could not be checked", cause: "\(error)")
         }
     }
 
     /// Returns the reason why no address of a URL's host takes a connection; nil if one does, or if a proxy is between.
     private func fault(ofHost url: HTTPURL) async throws -> String? {
         guard try self.options.proxySettings.proxy(for: url) == nil else { return nil }
-        let addresses = try await NameLookups.shared.addresses(of: url.host).compactMap { IPAddress($0) }
+        let addresses: [IPAddress]
+        do {
+            addresses = try await NameLookups.shared.addresses(of: url.host)
+        } catch {
+            return "\(error)"
+        }
         let failures = await addresses.mapAtOnce {
             await NetworkProbe(.connection(port: url.port), $0).failure(from: nil, timeout: Self.timeout / 2)
         }

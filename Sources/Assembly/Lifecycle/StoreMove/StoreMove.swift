@@ -125,7 +125,7 @@ package struct StoreMove {
     private func checkIsOutside(_ external: ExternalStore) async throws {
         let ranges = self.source.podRanges + self.source.serviceRanges
         for host in external.servers.compactMap({ HTTPURL(origin: $0)?.host }) {
-            let addresses = (try? await NameLookups.shared.addresses(of: host))?.compactMap { IPAddress($0) } ?? []
+            let addresses = (try? await NameLookups.shared.addresses(of: host)) ?? []
             guard let range = ranges.first(where: { range in addresses.contains { range.contains($0) } }) else {
                 continue
             }

@@ -25,7 +25,7 @@ final class ExternalResolver: Sendable {
         while let key = self.state.withLock({ $0.begin(now: self.clock.steady()) }) {
             // A lookup cannot be cancelled, so a child task would hold up the node's shutdown.
             Task { [weak self] in
-                let addresses = (try? await NameLookups.shared.addresses(of: key.host))?.compactMap { IPAddress($0) }
+                let addresses = try? await NameLookups.shared.addresses(of: key.host)
                 guard let self else { return }
                 let now = self.clock.steady()
                 if self.state.withLock({ $0.finish(key, addresses: addresses ?? [], now: now) }) { self.onChange() }

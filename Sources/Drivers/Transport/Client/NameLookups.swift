@@ -1,3 +1,4 @@
+package import Core
 internal import Dispatch
 internal import Glibc
 package import NIOCore
@@ -27,8 +28,9 @@ package final class NameLookups: Sendable {
     }
 
     /// The addresses of a host, in the order in which they are to be tried.
-    package func addresses(of host: String) async throws -> [String] {
-        try await self.addresses(of: host, on: TransportLoops.shared.any()).get().compactMap(\.ipAddress)
+    package func addresses(of host: String) async throws -> [IPAddress] {
+        let found = try await self.addresses(of: host, on: TransportLoops.shared.any()).get()
+        return found.compactMap(\.ipAddress).compactMap { IPAddress($0) }
     }
 
     /// The addresses of a host, all with port 0.

@@ -226,7 +226,7 @@ enum ProxyableAddress {
     /// address rather than to the name, because the next lookup may give another answer.
     static func resolve(_ host: String, lookups: NameLookups = .shared) async throws -> String {
         if IPAddress(host) != nil { return try Self.check(host) }
-        let addresses = try await (try? lookups.addresses(of: host))?.map(Self.check) ?? []
+        let addresses = try await (try? lookups.addresses(of: host))?.map { try Self.check($0.description) } ?? []
         guard let first = addresses.first else { throw StatusError.badRequest("lookup \(host): no such host") }
         return first
     }
