@@ -10,8 +10,6 @@ struct ApplyPatch: Sendable {
     let fieldManager: String
     /// True if the request takes over conflicting fields from other managers (`force`).
     let isForced: Bool
-    /// Warnings from the request's field validation.
-    let warnings: [String]
 
     static func isMeant(by request: ServerRequest) -> Bool {
         MediaRange(request.headers.first("content-type") ?? "")?.name == Self.type
@@ -38,15 +36,14 @@ struct ApplyPatch: Sendable {
             )
         }
         switch WriteQuery.fieldValidation(request.query) {
-        case .ignore: self.warnings = []
-        case .warn: self.warnings = lines
+        case .ignore: break
+        case .warn: lines.forEach(request.notes.warn)
         case .strict:
             guard lines.isEmpty else {
                 throw StatusError.badRequest(
                     "error strict decoding YAML: error converting YAML to JSON: " + YAMLReader.unmarshalErrors(lines)
                 )
             }
-            self.warnings = []
         }
     }
 }

@@ -17,27 +17,31 @@ enum RequestBody {
         var object: Message
         /// Warnings from the request's field validation.
         var warnings: [String]
+
+        /// Returns the object, and leaves the warnings for the answer to a request.
+        func object(warning request: ServerRequest) -> Message {
+            self.warnings.forEach(request.notes.warn)
+            return self.object
+        }
     }
 
     /// Decodes the request body as an object of this kind.
-    static func decode(_ request: ServerRequest, as kind: MessageSchema) async throws -> Decoded {
+    static func decode(_ request: ServerRequest, as kind: MessageSchema) async throws -> Message {
         let encoding = try Self.encoding(request)
-        return try Self.decode(try await request.body(), encoding: encoding, as: kind, query: request.query)
+        let decoded = try Self.decode(try await request.body(), encoding: encoding, as: kind, query: request.query)
+        return decoded.object(warning: request)
     }
 
     /// Decodes the request body as an object of the resource's kind.
-    static func decode(_ request: ServerRequest, of definition: ResourceDefinition) async throws -> Decoded {
+    static func decode(_ request: ServerRequest, of definition: ResourceDefinition) async throws -> Message {
         guard definition.custom != nil else { return try await Self.decode(request, as: definition.schema) }
         let encoding = try Self.encoding(request)
         guard encoding != .protobuf else {
             throw StatusError.unsupportedMediaType(accepted: Self.accepted(of: definition))
         }
-        return try CustomBody.decode(
-            try await request.body(),
-            isYAML: encoding == .yaml,
-            of: definition,
-            request.query
-        )
+        let bytes = try await request.body()
+        let decoded = try CustomBody.decode(bytes, isYAML: encoding == .yaml, of: definition, request.query)
+        return decoded.object(warning: request)
     }
 
     /// The accepted media types for a resource; custom resources do not support protobuf.

@@ -49,13 +49,15 @@ struct RequestedPatch: Sendable {
     }
 
     /// Applies the patch to `current`. The result's name and namespace must match the path.
-    func apply(to current: Message, _ call: ResourceCall) throws -> RequestBody.Decoded {
-        var decoded = try self.patchedInScope(current, call) ?? self.patched(current, call)
-        try call.placeAtPath(&decoded.object)
-        if decoded.object.objectMeta.resourceVersion.isEmpty {
-            decoded.object.objectMeta.resourceVersion = current.objectMeta.resourceVersion
+    func apply(to current: Message, _ call: ResourceCall) throws -> Message {
+        var object = try (self.patchedInScope(current, call) ?? self.patched(current, call)).object(
+            warning: call.request
+        )
+        try call.placeAtPath(&object)
+        if object.objectMeta.resourceVersion.isEmpty {
+            object.objectMeta.resourceVersion = current.objectMeta.resourceVersion
         }
-        return decoded
+        return object
     }
 
     /// Patches only the fields that the patch names. Nil if that fails, because errors quote the whole object.

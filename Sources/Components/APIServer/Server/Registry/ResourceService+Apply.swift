@@ -18,11 +18,11 @@ extension ResourceService {
                     ObjectRules.setDefaults(&applied)
                     return applied
                 }
-                return encoder.response(try encoder.encode(updated), warnings: patch.warnings)
+                return encoder.response(try encoder.encode(updated))
             } catch let error as StatusError where Self.isAbsence(error, call) {
                 do {
                     let created = try await self.create(applying: patch, call)
-                    return encoder.response(try encoder.encode(created), status: 201, warnings: patch.warnings)
+                    return encoder.response(try encoder.encode(created), status: 201)
                 } catch let error as StatusError where error.reason == .alreadyExists {
                     guard attempt < Self.applyAttemptsMax else { throw error }
                 }

@@ -11,8 +11,7 @@ extension ResourceService {
         guard call.name.isEmpty else { throw StatusError.methodNotAllowed }
         let body = try await RequestBody.decode(call.request, of: call.definition)
         // An unknown field often explains a refusal, too.
-        body.warnings.forEach(call.request.notes.warn)
-        return encoder.response(try encoder.encode(try await self.create(body.object, call)), status: 201)
+        return encoder.response(try encoder.encode(try await self.create(body, call)), status: 201)
     }
 
     /// Creates an object from what a client sent, in the version it was sent in.

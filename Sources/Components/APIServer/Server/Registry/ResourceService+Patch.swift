@@ -6,12 +6,7 @@ extension ResourceService {
     func patch(_ call: ResourceCall, _ encoder: ObjectEncoder) async throws -> ServerResponse {
         if ApplyPatch.isMeant(by: call.request) { return try await self.apply(call, encoder) }
         let patch = try await RequestedPatch.read(call.request, of: call.definition)
-        var warnings: [String] = []
-        let updated = try await self.change(call) { current in
-            let decoded = try patch.apply(to: current, call)
-            warnings = decoded.warnings
-            return decoded.object
-        }
-        return encoder.response(try encoder.encode(updated), warnings: warnings)
+        let updated = try await self.change(call) { try patch.apply(to: $0, call) }
+        return encoder.response(try encoder.encode(updated))
     }
 }

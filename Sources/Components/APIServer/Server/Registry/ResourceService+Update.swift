@@ -5,9 +5,7 @@ internal import KubernetesAPI
 extension ResourceService {
     /// PUT of an object.
     func update(_ call: ResourceCall, _ encoder: ObjectEncoder) async throws -> ServerResponse {
-        let body = try await RequestBody.decode(call.request, of: call.definition)
-        body.warnings.forEach(call.request.notes.warn)
-        var sent = body.object
+        var sent = try await RequestBody.decode(call.request, of: call.definition)
         try call.placeAtPath(&sent)
         do {
             let updated = try await self.change(call) { current in

@@ -3,26 +3,22 @@ internal import Transport
 
 extension ObjectEncoder {
     /// An answer with one object or list.
-    func response(_ bytes: [UInt8], status: Int = 200, warnings: [String] = []) -> ServerResponse {
-        self.response(ByteBuffer(bytes: bytes), status: status, warnings: warnings)
+    func response(_ bytes: [UInt8], status: Int = 200) -> ServerResponse {
+        self.response(ByteBuffer(bytes: bytes), status: status)
     }
 
     /// An answer with one object or list.
-    func response(_ body: ByteBuffer, status: Int = 200, warnings: [String] = []) -> ServerResponse {
-        self.response(.whole(body), status: status, warnings: warnings)
+    func response(_ body: ByteBuffer, status: Int = 200) -> ServerResponse {
+        self.response(.whole(body), status: status)
     }
 
     /// An answer with one object or list.
-    func response(_ body: ServerResponse.Body, status: Int = 200, warnings: [String] = []) -> ServerResponse {
-        var response = ServerResponse(
+    func response(_ body: ServerResponse.Body, status: Int = 200) -> ServerResponse {
+        ServerResponse(
             status: status,
             headers: ["content-type": self.representation.contentType(isStream: false)],
             body: body
         )
-        var list = WarningList()
-        for warning in warnings { list.add(warning) }
-        for warning in list.texts { response.addWarning(warning) }
-        return response
     }
 }
 

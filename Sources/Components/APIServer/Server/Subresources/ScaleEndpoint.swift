@@ -19,26 +19,23 @@ struct ScaleEndpoint: Sendable {
             return encoder.response(MessageBytes.finish(table.json([scale], metadata: metadata), representation))
         case .update:
             let body = try await RequestBody.decode(call.request, as: AutoscalingV1.Scale.schema)
-            var sent = AutoscalingV1.Scale(underlying: body.object)
+            var sent = AutoscalingV1.Scale(underlying: body)
             try call.placeAtPath(&sent.underlying)
             let updated = try await self.set(call) { current in
                 try call.requireUID(sent.metadata.uid, stored: current.metadata.uid)
                 return sent
             }
-            return encoder.response(encoder.bytes(updated.underlying), warnings: body.warnings)
+            return encoder.response(encoder.bytes(updated.underlying))
         case .patch where ApplyPatch.isMeant(by: call.request):
             let patch = try await ApplyPatch(call.request)
             let updated = try await self.apply(patch, call)
-            return encoder.response(encoder.bytes(updated.underlying), warnings: patch.warnings)
+            return encoder.response(encoder.bytes(updated.underlying))
         case .patch:
             let patch = try await RequestedPatch.read(call.request)
-            var warnings: [String] = []
             let updated = try await self.set(call) { current in
-                let decoded = try patch.apply(to: current.underlying, call)
-                warnings = decoded.warnings
-                return AutoscalingV1.Scale(underlying: decoded.object)
+                AutoscalingV1.Scale(underlying: try patch.apply(to: current.underlying, call))
             }
-            return encoder.response(encoder.bytes(updated.underlying), warnings: warnings)
+            return encoder.response(encoder.bytes(updated.underlying))
         case .create, .delete, .deletecollection, .list, .watch: throw StatusError.methodNotAllowed
         }
     }

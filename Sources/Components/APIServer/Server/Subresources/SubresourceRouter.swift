@@ -58,7 +58,7 @@ final class SubresourceRouter: Sendable {
         try WriteQuery.check(request)
         let call = try self.service.internalCall(CoreV1.Pod.self, namespace: info.namespace, name: "", for: request)
         let body = try await RequestBody.decode(request, as: definition.schema)
-        if let binding = body.object.as(CoreV1.Binding.self) {
+        if let binding = body.as(CoreV1.Binding.self) {
             let named = ResourceCall(
                 definition: definition,
                 codec: call.codec,
@@ -70,9 +70,9 @@ final class SubresourceRouter: Sendable {
             try await PodBinding(service: self.service).bind(binding, named)
             return Self.created(representation)
         }
-        guard let reviewed = try await self.reviews.review(body.object, request) else { throw StatusError.unknownPath }
+        guard let reviewed = try await self.reviews.review(body, request) else { throw StatusError.unknownPath }
         return self.service.encoder(call, representation)
-            .response(MessageBytes.encode(reviewed, representation), status: 201, warnings: body.warnings)
+            .response(MessageBytes.encode(reviewed, representation), status: 201)
     }
 
     func respond(_ call: ResourceCall) async throws -> ServerResponse {
@@ -106,20 +106,20 @@ final class SubresourceRouter: Sendable {
             )
         case "binding":
             let body = try await RequestBody.decode(call.request, as: CoreV1.Binding.schema)
-            try await PodBinding(service: self.service).bind(CoreV1.Binding(underlying: body.object), call)
+            try await PodBinding(service: self.service).bind(CoreV1.Binding(underlying: body), call)
             return Self.created(representation)
         case "eviction":
             let body = try await RequestBody.decode(call.request, as: PolicyV1.Eviction.schema)
-            let eviction = PolicyV1.Eviction(underlying: body.object)
+            let eviction = PolicyV1.Eviction(underlying: body)
             let status = try await PodEviction(service: self.service).evict(eviction, call)
             return Self.created(representation, status)
         case "token":
             let body = try await RequestBody.decode(call.request, as: AuthenticationV1.TokenRequest.schema)
-            let asked = AuthenticationV1.TokenRequest(underlying: body.object)
+            let asked = AuthenticationV1.TokenRequest(underlying: body)
             let admitted = try await self.service.admitted(asked, call, isDryRun: call.isDryRun())
             let token = try await self.tokens.issue(admitted, call)
             return self.service.encoder(call, representation)
-                .response(MessageBytes.encode(token, representation), status: 201, warnings: body.warnings)
+                .response(MessageBytes.encode(token, representation), status: 201)
         default:
             throw StatusError(
                 .methodNotAllowed,
