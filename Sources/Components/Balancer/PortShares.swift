@@ -8,22 +8,15 @@ struct PortShares {
     static let portsMax = 12_000
 
     /// The chosen ports, named as in the annotation: `80/TCP`.
-    private(set) var ports: Set<String> = []
+    let ports: Set<String>
     /// The namespaces that want more than their share.
-    private(set) var excessive: [String] = []
+    let excessive: [String]
 
     init(_ services: [CoreV1.Service], portsMax: Int = Self.portsMax) {
-        let demands = Dictionary(grouping: services, by: \.metadata.namespace).map { namespace, services in
-            (namespace: namespace, ports: Self.ports(of: services))
-        }
-        let modestFirst = demands.sorted { ($0.ports.count, $0.namespace) < ($1.ports.count, $1.namespace) }
-        var room = portsMax
-        for (place, demand) in modestFirst.enumerated() {
-            let granted = demand.ports.prefix(room / (modestFirst.count - place))
-            self.ports.formUnion(granted)
-            room -= granted.count
-            if granted.count < demand.ports.count { self.excessive.append(demand.namespace) }
-        }
+        let demands = Dictionary(grouping: services, by: \.metadata.namespace).mapValues(Self.ports)
+        let limit = FairShares(of: portsMax, among: demands.mapValues(\.count)).limit
+        self.ports = Set(demands.values.flatMap { $0.prefix(limit) })
+        self.excessive = demands.filter { $0.value.count > limit }.keys.sorted()
     }
 
     /// Returns each port once, beginning with those of the oldest Service.

@@ -1,3 +1,4 @@
+internal import Core
 internal import KubernetesClient
 
 /// The decision as to which namespaces may use which hosts.

@@ -1,3 +1,4 @@
+internal import Core
 internal import Identity
 internal import KubernetesAPI
 internal import KubernetesClient

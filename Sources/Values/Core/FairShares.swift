@@ -2,13 +2,13 @@
 ///
 /// While the demands fit, each is met. Otherwise the largest are cut down to a common limit, so that a demand of no
 /// more than an equal part of the capacity is always met, whatever the others ask for.
-struct FairShares<Key: Hashable> {
+package struct FairShares<Key: Hashable> {
     /// The most that one key gets.
-    let limit: Int
+    package let limit: Int
     private var remaining: [Key: Int]
 
     /// - Parameter demands: the amount that each key asks for, which is not negative.
-    init(of capacity: Int, among demands: [Key: Int]) {
+    package init(of capacity: Int, among demands: [Key: Int]) {
         var rest = capacity
         var limit = capacity
         for (index, demand) in demands.values.sorted().enumerated() {
@@ -24,7 +24,7 @@ struct FairShares<Key: Hashable> {
     }
 
     /// Takes an amount out of a key's share. Returns false, and takes nothing, if less is left.
-    mutating func take(_ amount: Int, for key: Key) -> Bool {
+    package mutating func take(_ amount: Int, for key: Key) -> Bool {
         guard amount <= self.remaining[key, default: 0] else { return false }
         self.remaining[key, default: 0] -= amount
         return true
