@@ -27,7 +27,9 @@ import Testing
         }
     }
 
-    private func served() throws -> ServedResources { try ServedResources(FakeServer.discovery) }
+    private func served() throws -> ServedResources {
+        ServedResources(try FakeServer.discovery.map { try .init(json: $0.encoded) })
+    }
 
     @Test(arguments: [
         "widgets", "widget", "Widget", "wi", "widgets.example.org", "widget.example.org", "widgets.v1.example.org",

@@ -2,8 +2,6 @@ internal import KubernetesAPI
 internal import KubernetesClient
 
 extension World {
-    private static let metricsGroups = ["metrics.k8s.io", "custom.metrics.k8s.io", "external.metrics.k8s.io"]
-
     /// Returns the group versions of the aggregated servers that cannot be asked, and may have a resource that matters.
     ///
     /// One is left out if it was last seen without any. The metrics APIs have nothing that can be deleted, which is
@@ -13,7 +11,7 @@ extension World {
             let name = service.metadata.name
             if self.answeringServices.contains(name) { return false }
             guard let seen = self.aggregatedVersions.first(where: { $0.name == name })?.resources, !seen.isEmpty else {
-                return !Self.metricsGroups.contains(service.spec.group)
+                return !APIRegistrationV1.APIService.metricsGroups.contains(service.spec.group)
             }
             return seen.contains(where: matters)
         }

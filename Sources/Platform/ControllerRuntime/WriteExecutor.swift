@@ -14,12 +14,13 @@ struct WriteExecutor: Sendable {
 
     /// Makes a write and returns the name of the object that was written.
     func perform(_ write: Write) async throws -> String {
-        try write.check(in: self.informers.world)
+        let world = self.informers.world
+        try write.check(in: world)
         var executor = self
         if let resource = write.customResource {
             executor.client = self.client.inJSON
             executor.served = self.informers.servedResource(for: resource)
-        } else if let resource = write.action.namedResource, self.informers.world.isAggregated(resource) {
+        } else if let resource = write.action.namedResource, world.isAggregated(resource) {
             executor.client = self.client.inJSON
         }
         return try await executor.execute(write.action)

@@ -71,8 +71,9 @@ struct StatusTrials: Sendable {
     private func reads() async -> Trial {
         await self.attempt("read", failure: "the API's kinds cannot be read") {
             // These kinds are computed from the whole cluster at each request.
+            let computed = APIRegistrationV1.APIService.metricsGroups
             let kinds = try await ServedResources(resources: self.client.discover()).preferred.filter {
-                $0.verbs.contains("list") && !$0.group.hasSuffix("metrics.k8s.io") && $0.plural != "componentstatuses"
+                $0.verbs.contains("list") && !computed.contains($0.group) && $0.plural != "componentstatuses"
             }
             let failures = await kinds.mapAtOnce { await self.failure(toRead: $0) }
             let unread = zip(kinds, failures).compactMap { kind, failure in failure.map { (kind, $0) } }
@@ -161,12 +162,11 @@ struct StatusTrials: Sendable {
             let services = try await self.client.list(APIRegistrationV1.APIService.self).items
             let findings = services.compactMap { service -> Finding? in
                 guard service.isAggregated, !service.isAvailable else { return nil }
-                let condition = service.status.conditions.first { $0.type == .available }
                 let name = service.metadata.name
                 return Finding(
                     .apiServiceDown,
                     "the APIService \(name) is not available",
-                    cause: condition?.message.nonEmpty,
+                    cause: service.availability?.message.nonEmpty,
                     remedy:
                         "bring its server back; if its add-on is gone for good, run `kubectl delete apiservice \(name)`"
                 )

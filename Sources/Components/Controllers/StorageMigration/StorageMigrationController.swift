@@ -34,7 +34,7 @@ struct StorageMigrationController: Controller {
         guard let migration = running ?? migrations.filter({ !$0.hasEnded }).min(by: { $0.creation < $1.creation })
         else { return Reconciliation() }
         let builtIn = self.resources.resources.filter { $0.storagePrefix != nil }.map(\.groupVersionResource)
-        let served = builtIn + world.customResources.map(\.resource).filter { !world.isAggregated($0) }
+        let served = builtIn + world.customResources.filter { !$0.isAggregated }.map(\.resource)
         guard let resource = served.first(where: { $0.groupResource == migration.target }) else {
             let deadline = migration.creation + Self.timeout
             guard now < deadline else { return migration.failing("resource does not exist in discovery", now: now) }

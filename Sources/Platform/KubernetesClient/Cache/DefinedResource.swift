@@ -13,6 +13,8 @@ package struct DefinedResource: Hashable, Sendable {
     package let isDeletable: Bool
     /// True if it is deletable and can be watched.
     package let isWatchable: Bool
+    /// True if an aggregated server has it, which may speak only JSON and lack some verbs.
+    package let isAggregated: Bool
 
     /// Returns nil if the CRD is not established or serves no version.
     init?(_ definition: APIExtensionsV1.CustomResourceDefinition) {
@@ -26,6 +28,7 @@ package struct DefinedResource: Hashable, Sendable {
         self.hasScale = definition.spec.versions.contains { $0.name == version && $0.subresources?.scale != nil }
         self.isDeletable = true
         self.isWatchable = true
+        self.isAggregated = false
     }
 
     /// Creates a resource from its discovery entry.
@@ -36,5 +39,6 @@ package struct DefinedResource: Hashable, Sendable {
         self.hasScale = found.subresources.contains { $0.subresource == "scale" }
         self.isDeletable = found.verbs.contains("list") && found.verbs.contains("delete")
         self.isWatchable = self.isDeletable && found.verbs.contains("watch")
+        self.isAggregated = true
     }
 }

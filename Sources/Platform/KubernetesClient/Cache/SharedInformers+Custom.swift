@@ -58,8 +58,8 @@ extension SharedInformers {
     private func discover(_ services: [APIRegistrationV1.APIService]) async -> Bool {
         let versions: [AggregatedVersion]
         do {
-            let json = try await self.client.discovery(at: "/apis").encoded
-            versions = AggregatedVersion.all(named: Set(services.map(\.metadata.name)), in: try .init(json: json))
+            let groups = try await self.client.discovery(at: "/apis")
+            versions = AggregatedVersion.all(named: Set(services.map(\.metadata.name)), in: groups)
             self.logger.succeeded(to: "discover aggregated APIs")
         } catch {
             self.logger.failed(to: "discover aggregated APIs", cause: error, holdsUpLoop: true)
@@ -67,18 +67,8 @@ extension SharedInformers {
         }
         self.state.withLock { $0.world.aggregatedVersions = versions }
         self.followDefinitions()
-        let current = Set(versions.filter { !$0.isStale }.map(\.name))
-        return services.allSatisfy { !$0.isAvailable || current.contains($0.metadata.name) }
-    }
-
-    /// Returns the feed of the metadata of an aggregated server's objects, which come whole and as JSON.
-    func aggregatedFeed(of scope: InformerScope) -> ObjectFeed<CachedObject> {
-        let pageSize = ObjectFeed<CachedObject>.smallPageSize
-        return ObjectFeed(scope, pageSize: pageSize, client: self.client.inJSON) { object in
-            MetaV1.PartialObjectMetadata { $0.metadata = ObjectMetadata.of(object) }.underlying
-        } digest: {
-            CachedObject($0)
-        }
+        let answering = self.world.answeringServices
+        return services.allSatisfy { !$0.isAvailable || answering.contains($0.metadata.name) }
     }
 
     private func followDefinitions() {

@@ -188,7 +188,15 @@ public final class SharedInformers: Sendable {
     }
 
     func feed(of scope: InformerScope, version: String) -> ObjectFeed<CachedObject> {
-        if scope.customType == nil, self.world.isAggregated(scope.resource) { return self.aggregatedFeed(of: scope) }
+        if scope.customType == nil, self.world.isAggregated(scope.resource) {
+            // An aggregated server's objects come whole and as JSON, and only their metadata is kept.
+            return ObjectFeed(scope, pageSize: ObjectFeed<CachedObject>.smallPageSize, client: self.client.inJSON) {
+                object in
+                MetaV1.PartialObjectMetadata { $0.metadata = ObjectMetadata.of(object) }.underlying
+            } digest: {
+                CachedObject($0)
+            }
+        }
         let transform = self.transform(of: scope)
         var requested = scope
         requested.resource = GroupVersionResource(

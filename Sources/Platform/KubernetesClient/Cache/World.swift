@@ -7,11 +7,10 @@ internal import HashTreeCollections
 /// them.
 public struct World: Sendable {
     private var stores = TreeDictionary<InformerScope, ObjectStore>()
-    /// The resources that CRDs add, sorted by CRD name, followed by the `aggregatedResources`.
+    /// The resources that CRDs add, sorted by CRD name, followed by those of the aggregated servers that answer, each
+    /// in its preferred version.
     package private(set) var customResources: [DefinedResource] = []
-    /// The resources of the aggregated servers that answer, each in its preferred version.
-    package private(set) var aggregatedResources: [DefinedResource] = []
-    /// The names of those servers' APIServices.
+    /// The APIService names of those servers' APIServices.
     package private(set) var answeringServices: Set<String> = []
     /// The last discovery of the aggregated servers.
     package var aggregatedVersions: [AggregatedVersion] = []
@@ -109,11 +108,11 @@ public struct World: Sendable {
         let versions = self.aggregatedVersions.filter { !$0.isStale && available.contains($0.name) }
         self.answeringServices = Set(versions.map(\.name))
         var known = Set(defined.map(\.resource.groupResource))
-        self.aggregatedResources = versions.flatMap(\.resources).filter {
+        let aggregated = versions.flatMap(\.resources).filter {
             ResourceRegistry.withAllFeatures.resource($0.resource) == nil
                 && known.insert($0.resource.groupResource).inserted
         }
-        self.customResources = defined + self.aggregatedResources
+        self.customResources = defined + aggregated
     }
 
     /// The APIServices of aggregated servers.
@@ -121,9 +120,9 @@ public struct World: Sendable {
         self.list(APIRegistrationV1.APIService.self).filter(\.isAggregated)
     }
 
-    /// True if an aggregated server has the resource. It may speak only JSON, and lack some verbs.
+    /// True if an aggregated server has the resource.
     package func isAggregated(_ resource: GroupVersionResource) -> Bool {
-        self.aggregatedResources.contains { $0.resource == resource }
+        self.customResources.contains { $0.isAggregated && $0.resource == resource }
     }
 
     mutating func forget(_ scope: InformerScope) {

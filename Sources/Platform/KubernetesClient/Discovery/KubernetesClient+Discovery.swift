@@ -35,12 +35,12 @@ extension KubernetesClient {
         return self.resource(served)
     }
 
-    func discovery(at path: String) async throws -> JSONValue {
+    func discovery(at path: String) async throws -> APIDiscoveryV2.APIGroupDiscoveryList {
         var request = APIRequest(path: path)
         request.accept = ["v2", "v2beta1"].map {
             "application/json;g=apidiscovery.k8s.io;v=\($0);as=APIGroupDiscoveryList"
         }
         .joined(separator: ",")
-        return try await self.json(request)
+        return try await .init(json: self.jsonText(request))
     }
 }

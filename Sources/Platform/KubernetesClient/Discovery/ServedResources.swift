@@ -41,10 +41,10 @@ package struct ServedResources: Sendable {
 
 extension ServedResources {
     /// Reads the server's two discovery documents: that of the core group, and that of all other groups.
-    package init(_ lists: [JSONValue]) throws {
+    package init(_ lists: [APIDiscoveryV2.APIGroupDiscoveryList]) {
         self.init(
-            resources: try lists.flatMap { list in
-                try APIDiscoveryV2.APIGroupDiscoveryList(json: list.encoded).items.flatMap { group in
+            resources: lists.flatMap { list in
+                list.items.flatMap { group in
                     group.versions.flatMap { version in
                         version.resources.map { resource in
                             ServedResource(resource, group: group.metadata.name, version: version.version)

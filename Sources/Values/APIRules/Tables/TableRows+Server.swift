@@ -43,9 +43,8 @@ extension TableRows {
             columns: [.objectName(), "Service", "Available", "Age"]
         ) { service, name, age in
             let backend = service.spec.service.map { "\($0.namespace)/\($0.name)" } ?? "Local"
-            let available = service.status.conditions.first { $0.type == .available }
-            let isAvailable = available?.status == .true
-            let state = isAvailable ? "True" : "\(available?.status ?? .unknown) (\(available?.reason ?? ""))"
+            let available = service.availability
+            let state = service.isAvailable ? "True" : "\(available?.status ?? .unknown) (\(available?.reason ?? ""))"
             return [name, .string(backend), .string(available == nil ? "Unknown" : state), age]
         }
         rows.add(

@@ -104,7 +104,7 @@ struct AvailabilityLoop: Sendable {
     private func look(at service: APIService) async -> Bool {
         let outcome = await self.check.outcome(of: service)
         var isWell = true
-        if service.spec.service != nil {
+        if service.isAggregated {
             guard self.services.routes(by: service) else { return false }
             isWell = outcome == .passed ? await self.readOffer(of: service) : false
             if !isWell { self.markStale(service) }
@@ -140,8 +140,7 @@ struct AvailabilityLoop: Sendable {
 
     /// Writes the `Available` condition if it has changed.
     private func note(_ outcome: AvailabilityCheck.Outcome, of service: APIService) async throws {
-        let known = service.status.conditions.first { $0.type == .available }
-        guard known.map(AvailabilityCheck.Outcome.init) != outcome else { return }
+        guard service.availability.map(AvailabilityCheck.Outcome.init) != outcome else { return }
         let call = try self.service.internalCall(
             APIService.self,
             namespace: "",
@@ -156,7 +155,7 @@ struct AvailabilityLoop: Sendable {
             object.set(outcome, now)
             return object.underlying
         }
-        if known?.status == .true, outcome.status != .true {
+        if service.isAvailable, outcome.status != .true {
             self.outages.add(to: [service.metadata.name, outcome.reason])
         }
     }
