@@ -14,7 +14,6 @@ package struct SyncWatch: Sendable {
     /// Runs until the task is cancelled.
     package func run(clock: any WallClock) async throws {
         let record = FindingRecord(self.layout, .syncs)
-        record.write([])
         var former = self.member.syncPace
         while true {
             try await clock.tick(every: LoopTable.interval)
@@ -24,7 +23,7 @@ package struct SyncWatch: Sendable {
             } else {
                 Loop.removeObstacle(to: "sync")
             }
-            if pace.slowness != former.slowness { record.write(pace.slowness.map { [self.finding($0)] } ?? []) }
+            record.write(pace.slowness.map { [self.finding($0)] } ?? [])
             former = pace
         }
     }

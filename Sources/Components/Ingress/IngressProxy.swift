@@ -162,14 +162,15 @@ package struct IngressProxy: Sendable {
                 )
             }
             problems += driver.omissions
-            for problem in failures + problems where !reported.contains(problem) { self.report(problem, to: events) }
+            let current = failures + problems
+            for problem in current where !reported.contains(problem) { self.report(problem, to: events) }
             if problems.isEmpty {
                 self.logger.succeeded(to: "serve all routes")
             } else {
                 self.logger.failed(to: "serve all routes", cause: problems.joined(separator: "; "), logAfter: .zero)
             }
-            if reported != Set(failures + problems) { self.save(omissions: driver.omissions) }
-            reported = Set(failures + problems)
+            if reported != Set(current) { self.save(omissions: driver.omissions) }
+            reported = Set(current)
             return .atTick(every: Self.checkInterval)
         }
     }

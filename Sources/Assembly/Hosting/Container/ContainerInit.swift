@@ -51,24 +51,23 @@ package enum ContainerInit {
     /// Does what the init system of a machine would have done.
     private static func prepare(_ options: ClusterOptions) throws {
         let system = LinuxSystemCalls()
+        let mounts = try system.mountTable()
+        // With cgroup v1, Docker mounts the container's own cgroups, but /proc would name them by the host's paths.
+        let hasHostPaths = mounts.entries.contains { $0.type == "cgroup" && $0.root != "/" }
         // Two clusters in the host's cgroup v2 tree would each remove the other's pods.
-        if Self.seesHostCgroups {
-            try CurrentProcess.unshare(.cgroups)
+        let seesHostCgroups = Self.seesHostCgroups
+        if hasHostPaths || seesHostCgroups { try CurrentProcess.unshare(.cgroups) }
+        if seesHostCgroups {
             // The kernel mounts cgroup2 only once at a path. The unmount must not reach the host.
             try system.mount(Mount(source: "", target: "/sys", flags: [.recursive, .private]))
             try system.unmount(ControlGroups.root)
             try system.mount(Mount(source: "cgroup2", target: ControlGroups.root, type: "cgroup2"))
         }
-        let mounts = try system.mountTable()
         try system.mount(Mount(source: "", target: "/", flags: [.recursive, .shared]))
         // The state of the last run must not outlive it.
         if mounts.holder(of: options.stateDirectory)?.type != "tmpfs" {
             try Files.makeDirectories(options.stateDirectory)
             try system.mount(Mount(source: "tmpfs", target: options.stateDirectory, type: "tmpfs", data: "mode=711"))
-        }
-        // With cgroup v1, Docker mounts the container's own cgroups, but /proc would name them by the host's paths.
-        if mounts.entries.contains(where: { $0.type == "cgroup" && $0.root != "/" }) {
-            try CurrentProcess.unshare(.cgroups)
         }
     }
 

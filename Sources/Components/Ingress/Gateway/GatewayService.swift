@@ -26,7 +26,8 @@ struct GatewayService {
         self.gateway = gateway
         let annotations = [gateway.metadata.annotations, gateway.spec?.infrastructure?.annotations]
         self.visibilities = annotations.compactMap { $0?[Self.visibility.key] }
-        self.supply = self.visibilities.isEmpty ? supply : .clusterIPs
+        let isPrivate = !self.visibilities.isEmpty
+        self.supply = isPrivate ? .clusterIPs : supply
         let name = gateway.key.name
         let key = ObjectKey(namespace: gateway.key.namespace, name: "\(name)-martlet")
         self.proxy = ProxyService(key, of: gateway.reference, world: world)
@@ -38,7 +39,7 @@ struct GatewayService {
         let isOffered = !self.isSettled && (supply == .pool || isCustomized)
         self.hasOwnAddress =
             isOffered || gateway.isTrue(Self.ownAddressCondition) || gateway.spec?.addresses?.isEmpty == false
-            || !self.visibilities.isEmpty
+            || isPrivate
     }
 
     /// True if the proxies refuse clients outside the cluster. The Service keeps its node ports, since those of the

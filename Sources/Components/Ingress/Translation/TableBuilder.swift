@@ -27,8 +27,7 @@ struct TableBuilder {
     let owners: HostOwners
     var table = RoutingTable()
     private(set) var checks: KeyPairChecks
-    /// The ranges of pods, and the addresses of nodes, which a pod has when it connects to another node.
-    private let insiders: [String]
+    private let nodes: [CoreV1.Node]
     private var patternCosts: [HostPattern: Int] = [:]
     private var shares: FairShares<String>
     /// The Secrets that are asked for and exist, each read once.
@@ -48,14 +47,11 @@ struct TableBuilder {
         self.checks = memory.checks
         self.checks.beginPass()
         self.table.settings = settings.proxy
+        self.nodes = world.list(CoreV1.Node.self)
         // Any other node could name the address of somebody's backend, to have it closed.
-        let all = world.list(CoreV1.Node.self)
-        let nodes = all.filter { NodeTrust(of: $0, ingressNodes: settings.nodes) >= .traffic }
+        let nodes = self.nodes.filter { NodeTrust(of: $0, ingressNodes: settings.nodes) >= .traffic }
         let addresses = nodes.flatMap { $0.status.addresses.prefix(8) }
         self.table.nodeAddresses = addresses.compactMap { IPAddress($0.address)?.description }.sorted()
-        let internalAddresses = all.flatMap { $0.status.addresses.prefix(8) }
-            .filter { $0.type == .internalIP }.compactMap { IPAddress($0.address)?.description }
-        self.insiders = settings.podRanges.map(\.description) + internalAddresses.sorted()
         self.owners = HostOwners(demand.hosts, after: memory.claims)
         for key in Set(demand.keyPairs.values.joined()) {
             guard let data = world.get(CoreV1.Secret.self, key)?.data else { continue }
@@ -144,8 +140,15 @@ struct TableBuilder {
     mutating func keepInside(ports: [Int]) {
         for place in self.table.ports.indices where ports.contains(self.table.ports[place].number) {
             self.table.ports[place].isPrivate = true
-            self.table.insiders = self.insiders
+            self.table.insiders = self.table.insiders ?? self.insiders
         }
+    }
+
+    /// The ranges of pods, and the addresses of nodes, which a pod has when it connects to another node.
+    private var insiders: [String] {
+        let addresses = self.nodes.flatMap { $0.status.addresses.prefix(8) }.filter { $0.type == .internalIP }
+        let ofNodes = addresses.compactMap { IPAddress($0.address)?.description }
+        return self.settings.podRanges.map(\.description) + ofNodes.sorted()
     }
 
     /// Serves a key pair for a host.

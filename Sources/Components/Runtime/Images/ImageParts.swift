@@ -5,8 +5,8 @@ struct ImageParts {
     /// The configuration's `User`.
     let user: String
     let layers: [LayerStore.Layer]
-    /// False for a pulled twin, which uses the layers that were unpacked for its image's first manifest.
-    var hasLayerBlobs = true
+    /// For a pulled twin, its image's first manifest, whose unpacked layers it uses instead of blobs of its own.
+    var firstManifest: ImageDigest?
 
     /// Has the documents inspected, and compares them. Blocks.
     /// - Parameter manifest: the manifest with that digest, if it has been inspected already.
@@ -33,5 +33,7 @@ struct ImageParts {
     }
 
     /// Digests of all content.
-    var blobs: [ImageDigest] { [self.manifest, self.config] + (self.hasLayerBlobs ? self.layers.map(\.blob) : []) }
+    var blobs: [ImageDigest] {
+        [self.manifest, self.config] + (self.firstManifest == nil ? self.layers.map(\.blob) : [])
+    }
 }

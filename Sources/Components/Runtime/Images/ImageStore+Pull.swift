@@ -148,8 +148,8 @@ extension ImageStore {
         guard let config = manifest.config, let layers = manifest.layers else {
             throw RuntimeError(.corrupt, "\(reference): manifest \(digest) has no configuration or no layers")
         }
-        let isTwin = try self.hasImage(config.digest, besides: digest)
-        let blobs = isTwin ? [] : [config] + layers
+        let first = try self.firstManifest(of: config.digest, besides: digest)
+        let blobs = first == nil ? [config] + layers : []
         try self.checkRoom(for: blobs)
         await sources.peers?.locate(Set(blobs.map(\.digest).filter { !self.content.contains($0) }))
         _ = try await self.fetch(config, sources)
@@ -157,11 +157,11 @@ extension ImageStore {
         let tags = reference.tagged.map { [$0] } ?? []
         let parts = try await BlockingWork.run { [manifest] in
             var parts = try ImageParts(manifest: inner, known: manifest, in: self.content, inspector: sources.inspector)
-            parts.hasLayerBlobs = !isTwin
+            parts.firstManifest = first
             return parts
         }
         async let _ = Self.stop(sources.inspector)
-        let wanted = parts.hasLayerBlobs ? Array(zip(layers, parts.layers)) : []
+        let wanted = first == nil ? Array(zip(layers, parts.layers)) : []
         try await withThrowingTaskGroup(of: Void.self) { group in
             for position in wanted.indices {
                 if position >= Self.layersAtATime { try await group.next() }
@@ -180,11 +180,11 @@ extension ImageStore {
         }
     }
 
-    /// True if the store has the whole image by another manifest. The layers of a twin are not fetched: nothing would
-    /// check them, and no garbage collection could remove them while the image is pinned or in use.
-    private func hasImage(_ id: ImageDigest, besides manifest: ImageDigest) throws -> Bool {
-        guard let first = try self.firstRecord(id.description), first.id == id else { return false }
-        return first.manifest != manifest && self.hasContent(of: first)
+    /// Returns the other manifest by which the store has the whole image. The layers of a twin are not fetched: nothing
+    /// would check them, and no garbage collection could remove them while the image is pinned or in use.
+    private func firstManifest(of id: ImageDigest, besides manifest: ImageDigest) throws -> ImageDigest? {
+        guard let first = try self.firstRecord(id.description), first.id == id else { return nil }
+        return first.manifest != manifest && self.hasContent(of: first) ? first.manifest : nil
     }
 
     private func manifest(_ digest: ImageDigest, _ sources: Sources) async throws -> ImageManifest {

@@ -28,8 +28,8 @@ extension ImageStore {
         let name = SharedImageName(digest: indexDigest ?? parts.manifest, isOriginal: origin != .node)
         var names = Dictionary((tags + digests).map { ($0, name) }) { first, _ in first }
         // For a twin's tags, other nodes get the manifest whose layers this one can give them.
-        if !parts.hasLayerBlobs, let first = try self.firstRecord(parts.config.description) {
-            for tag in tags { names[tag]?.digest = first.manifest }
+        if let first = parts.firstManifest {
+            for tag in tags { names[tag]?.digest = first }
         }
         var record = try self.makeRecord(of: parts)
         record.tags = tags.distinct
