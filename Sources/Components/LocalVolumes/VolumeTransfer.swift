@@ -26,6 +26,9 @@ struct VolumeTransfer: Sendable {
     private static let chunkBytes = 256 << 10
     /// An arriving volume leaves so much of the disk free, or a twentieth if that is less.
     private static let reserveBytes: UInt64 = 1 << 30
+    /// The time that a volume waits for another to arrive. It outlasts the connection of a sender that has lost power.
+    private static let turnTimeout = Duration.seconds(90)
+    private static let turnInterval = Duration.milliseconds(500)
     private static let parts = ["data", "record"]
 
     let driver: LocalVolumeDriver
@@ -90,7 +93,10 @@ struct VolumeTransfer: Sendable {
 
     private func receive(_ item: VolumeStoreItem, from body: HTTPBody) async throws {
         let pipe = try Pipe()
-        async let unpacked: Void = self.unpack(item, from: pipe)
+        async let unpacked: Void = {
+            defer { pipe.takeReading() }
+            try await self.inTurn { try await self.unpack(item, from: pipe) }
+        }()
         // If unpacking has failed, its error says more than that of the pipe.
         try? await Self.fill(pipe, from: body)
         try await unpacked
@@ -103,8 +109,24 @@ struct VolumeTransfer: Sendable {
         }
     }
 
+    /// Repeats an operation for as long as others stand in its way.
+    private func inTurn(_ operation: () async throws -> Void) async throws {
+        let clock = self.driver.clock
+        let deadline = clock.steady() + Self.turnTimeout
+        while clock.steady() < deadline {
+            do {
+                return try await operation()
+            } catch let status as GRPCStatus where status.code == .aborted {
+                try await clock.sleep(for: Self.turnInterval)
+            }
+        }
+        throw GRPCStatus(
+            .aborted,
+            "it is still busy with other volumes; try again when their moves or copies have ended"
+        )
+    }
+
     private func unpack(_ item: VolumeStoreItem, from pipe: Pipe) async throws {
-        defer { pipe.takeReading() }
         let store = self.driver.store
         // All volumes that arrive share one staging directory.
         let staging = try self.driver.item(.snapshot, "arrival")
