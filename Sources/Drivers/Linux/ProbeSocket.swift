@@ -49,6 +49,9 @@ package struct ProbeSocket: Sendable {
     /// Sends one message.
     package func send(_ bytes: [UInt8]) throws(SyscallError) { try self.descriptor.writeAll(bytes) }
 
+    /// Tells a TCP peer that nothing more will be sent.
+    package func finishSending() { shutdown(self.descriptor.number, Int32(SHUT_WR)) }
+
     /// Receives one message, of which it returns the first 2 KiB. Throws `ETIMEDOUT` if none comes.
     package func receive() throws(SyscallError) -> [UInt8] {
         var bytes = [UInt8](repeating: 0, count: 2048)

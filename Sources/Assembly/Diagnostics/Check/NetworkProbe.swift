@@ -9,6 +9,8 @@ struct NetworkProbe: Sendable {
     enum Kind: Sendable {
         /// A TCP connection that is accepted.
         case connection(port: Int)
+        /// A TCP connection that the server closes after the client. The kernel accepts one even if the server hangs.
+        case hangUp(port: Int)
         /// A TCP connection that is accepted or refused: either needs a packet in each direction.
         case knock(port: Int)
         /// An ICMP echo of this size with its IP header. It may be fragmented once a router has reported a smaller MTU,
@@ -61,6 +63,10 @@ struct NetworkProbe: Sendable {
         let id = UInt16.random(in: 0...UInt16.max)
         switch self.kind {
         case .connection(let port): _ = try connect(.tcp, port: port)
+        case .hangUp(let port):
+            let socket = try connect(.tcp, port: port)
+            socket.finishSending()
+            do { _ = try socket.receive() } catch { guard error.errno == ECONNRESET else { throw error } }
         case .knock(let port):
             do { _ = try connect(.tcp, port: port) } catch { guard error.errno == ECONNREFUSED else { throw error } }
         case .echo(let size):

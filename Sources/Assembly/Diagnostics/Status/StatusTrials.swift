@@ -1,8 +1,8 @@
 internal import Blocking
 internal import Core
+internal import Documents
 internal import KubernetesAPI
 internal import KubernetesClient
-internal import Transport
 
 /// The things that `martlet status` tries before it says that all is well. None of them leaves anything behind.
 struct StatusTrials: Sendable {
@@ -45,7 +45,7 @@ struct StatusTrials: Sendable {
     }
 
     private static func finding(_ what: String, cause: String) -> Finding {
-        let remedy = "mend the other findings first; then see `martlet check` and `martlet logs`"
+        let remedy = "if there are other findings, mend those first; otherwise see `martlet check` and `martlet logs`"
         return Finding(.trialFailed, what, cause: cause, steps: [.wait(remedy)])
     }
 
@@ -63,7 +63,10 @@ struct StatusTrials: Sendable {
                 try await self.client.create(pod, WriteOptions(isDryRun: true))
                 return Trial("write", "a pod, as a dry run", finding: nil)
             } catch  where Self.isRefusal(error) {
-                return Trial("write", skipped: "the API refuses the dry run of a pod in the namespace default")
+                return Trial(
+                    "write",
+                    skipped: "the API refuses the dry run of a pod in the namespace default: \(error)"
+                )
             }
         }
     }
@@ -93,68 +96,26 @@ struct StatusTrials: Sendable {
             }
             return nil
         } catch {
-            return Self.isRefusal(error) ? nil : "\(error)"
+            // An aggregated server may insist on a namespace or a selector, but it must accept the administrator.
+            let code = (error as? StatusError)?.code ?? 0
+            if Self.isRefusal(error), ![401, 403].contains(code) { return nil }
+            return "\(error)".nonEmpty ?? "its server answers with the code \(code)"
         }
     }
 
     private func webhooks() async -> Trial {
-        await self.attempt("webhooks", failure: "the admission webhooks cannot be read") {
-            let webhooks = try await RequiredWebhook.list(with: self.client)
-            guard !webhooks.isEmpty else { return Trial("webhooks", skipped: "no request depends on one") }
-            let groups = Dictionary(grouping: webhooks, by: \.server).values.sorted { $0[0].name < $1[0].name }
-            let findings = await groups.mapAtOnce { await self.finding(about: $0) }
-            return Trial(
-                "webhooks",
-                "\(webhooks.count), whose servers are there",
-                findings: findings.compactMap(\.self)
-            )
+        await self.attempt("webhooks", failure: "the webhooks cannot be checked") {
+            let checks: [WebhookCheck]
+            do {
+                checks = (try await self.client.json(APIRequest(path: WebhookCheck.path)).array ?? []).map(
+                    WebhookCheck.init
+                )
+            } catch let error as StatusError where error.isNotFound {
+                return Trial("webhooks", skipped: "the API server is of a version that cannot try them")
+            }
+            guard !checks.isEmpty else { return Trial("webhooks", skipped: "no request depends on one") }
+            return Trial("webhooks", "\(checks.count) can be reached", findings: checks.findings)
         }
-    }
-
-    /// Tries the server that some webhooks have in common.
-    private func finding(about users: [RequiredWebhook]) async -> Finding? {
-        do {
-            let fault =
-                switch users[0].server {
-                case .service(let key): try await self.fault(ofService: key).map { "the Service \(key) \($0)" }
-                case .url(let url): try await self.fault(ofHost: url).map { "\(url.origin): \($0)" }
-                }
-            return fault.map { RequiredWebhook.finding(about: users, cause: $0) }
-        } catch {
-            // This says nothing about the webhook, so its removal must not be suggested.
-            return Self.finding("the webhook \(users[0].name) could not be checked", cause: "\(error)")
-        }
-    }
-
-    /// Returns the reason why no address of a URL's host takes a connection; nil if one does, or if a proxy is between.
-    private func fault(ofHost url: HTTPURL) async throws -> String? {
-        guard try self.options.proxySettings.proxy(for: url) == nil else { return nil }
-        let addresses: [IPAddress]
-        do {
-            addresses = try await NameLookups.shared.addresses(of: url.host)
-        } catch {
-            return "\(error)"
-        }
-        let failures = await addresses.mapAtOnce {
-            await NetworkProbe(.connection(port: url.port), $0).failure(from: nil, timeout: Self.timeout / 2)
-        }
-        return failures.contains(nil) ? nil : failures.first ?? nil
-    }
-
-    /// Returns the reason why no connection to a Service can be made; nil if there is none.
-    private func fault(ofService key: ObjectKey) async throws -> String? {
-        let service: CoreV1.Service
-        do {
-            service = try await self.client.get(namespace: key.namespace, name: key.name)
-        } catch let error as StatusError where error.isNotFound {
-            return "does not exist"
-        }
-        let wakes = service.metadata.annotations[CoreV1.Service.wakeAnnotation] != nil
-        if wakes || service.spec.type == .externalName { return nil }
-        let selection = ListOptions(labelSelector: "\(DiscoveryV1.EndpointSlice.serviceNameLabel)=\(key.name)")
-        let slices = try await self.client.list(DiscoveryV1.EndpointSlice.self, namespace: key.namespace, selection)
-        let isServed = slices.items.flatMap(\.endpoints).contains { $0.conditions.ready != false }
-        return isServed ? nil : "has no ready endpoint"
     }
 
     private func aggregatedAPIs() async -> Trial {
@@ -183,7 +144,11 @@ struct StatusTrials: Sendable {
             let selection = ListOptions(fieldSelector: "spec.nodeName=\(self.options.nodeName)", resourceVersion: "0")
             let pods = try await self.client.list(CoreV1.Pod.self, selection).items
             let findings = PodTransition.findings(about: pods, nodeStart: self.startedAt, now: now)
-            return Trial("pods", "none of \(pods.count) is stuck in starting or ending", findings: findings)
+            return Trial(
+                "pods",
+                pods.isEmpty ? "the node has none" : "none of \(pods.count) is stuck in starting or ending",
+                findings: findings
+            )
         }
     }
 
@@ -213,7 +178,7 @@ struct StatusTrials: Sendable {
         let servers = self.options.components.flatMap { $0.servers(self.options) }
         return await servers.mapAtOnce { name, ports in
             let findings = await ports.mapAtOnce { port in
-                let probe = NetworkProbe(.connection(port: port), address)
+                let probe = NetworkProbe(.hangUp(port: port), address)
                 return await self.finding(of: probe, "the \(name) does not answer at port \(port)")
             }
             return Trial(name, ports.map { "port \($0)" }.abridged, findings: findings.compactMap(\.self))

@@ -19,6 +19,7 @@ final class APIRouter: Sendable {
     let history: HistoryEndpoint
     let discovery: DiscoveryEndpoint
     let health: HealthEndpoint
+    let webhookChecks: WebhookCheckEndpoint
     let issuer: IssuerEndpoint
     let openAPI: OpenAPIEndpoint
     let metrics: MetricsEndpoint
@@ -51,6 +52,7 @@ final class APIRouter: Sendable {
             resources: self.resources,
             authorizer: authorizer
         )
+        self.webhookChecks = WebhookCheckEndpoint(stored: stored, admission: parts.webhooks)
         self.discovery = DiscoveryEndpoint(catalog: stored.catalog, services: services, version: ServerVersion())
         self.health = HealthEndpoint(
             store: stored.store,
@@ -184,6 +186,7 @@ final class APIRouter: Sendable {
             )
         }
         if let response = try await self.health.respond(request) { return response }
+        if let response = await self.webhookChecks.respond(request) { return response }
         if let response = try await self.openAPI.respond(request) { return response }
         if let response = try await self.discovery.respond(request) { return response }
         if let response = self.issuer.respond(request) { return response }

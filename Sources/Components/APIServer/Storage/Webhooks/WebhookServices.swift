@@ -5,9 +5,16 @@ internal import Transport
 /// Calls the servers of admission and conversion webhooks, which are named by URL or by service.
 struct WebhookServices: Sendable {
     /// A webhook's `clientConfig`, of either API group.
-    struct Target: Sendable {
+    struct Target: Hashable, Sendable {
+        struct Service: Hashable, Sendable {
+            var namespace: String
+            var name: String
+            var port: Int32?
+            var path: String?
+        }
+
         var url: String?
-        var service: (namespace: String, name: String, port: Int32?, path: String?)?
+        var service: Service?
         var caBundle: [UInt8]
     }
 
@@ -15,6 +22,8 @@ struct WebhookServices: Sendable {
     struct CallFailure: Error, CustomStringConvertible {
         let description: String
     }
+
+    private static let checkTimeout = Duration.seconds(5)
 
     let stored: StoredObjects
 
@@ -29,47 +38,86 @@ struct WebhookServices: Sendable {
         do {
             var peer = try await self.peer(target)
             peer.url.path = Target.cleaned(peer.url.path) + "?" + query
-            peer.authorityPEM = target.caBundle.isEmpty ? nil : String(decoding: target.caBundle, as: UTF8.self)
             return try await servers.send("POST", peer, body: body, timeout: .seconds(timeoutSeconds))
         } catch {
-            let cause =
-                switch error {
-                case let error as TransportError:
-                    error.code == .timedOut ? "context deadline exceeded" : error.description
-                case let error as StatusError: error.status.message
-                default: "\(error)"
-                }
-            throw CallFailure(description: "Post \"\(target.shownURL)?\(query)\": \(cause)")
+            throw CallFailure(description: "Post \"\(target.shownURL)?\(query)\": \(Self.cause(error))")
+        }
+    }
+
+    /// Returns the reason why a server cannot be called; nil if it gives any answer, or hangs up after the handshake.
+    ///
+    /// It asks `OPTIONS *` (RFC 9110 §9.3.7), which Go's servers answer without troubling the webhook's handler.
+    func fault(of target: Target) async -> String? {
+        do {
+            if let service = target.service, try await self.isAsleep(service) { return nil }
+            var peer = try await self.peer(target)
+            peer.url.path = "*"
+            _ = try await self.stored.servers.send("OPTIONS", peer, timeout: Self.checkTimeout)
+            return nil
+        } catch let error as TransportError where [.connectionLost, .streamReset, .malformed].contains(error.code) {
+            return nil
+        } catch {
+            return "\(target.shownURL): \(Self.cause(error))"
+        }
+    }
+
+    /// True if a connection would wake the Service.
+    /// - Throws: `StatusError` if it lacks the port or a ready endpoint, which says more than a refused connection.
+    private func isAsleep(_ reference: Target.Service) async throws -> Bool {
+        let namespace = reference.namespace
+        let name = reference.name
+        guard let service = try await self.stored.find(CoreV1.Service.self, namespace: namespace, name: name),
+            service.spec.type != .externalName
+        else { return false }
+        if service.metadata.annotations[CoreV1.Service.wakeAnnotation] != nil { return true }
+        let port = try ServiceEndpoints.port(reference.port ?? 443, of: service)
+        _ = try await ServiceEndpoints(stored: self.stored).choose(namespace: namespace, name: name, port: port.name)
+        return false
+    }
+
+    private static func cause(_ error: any Error) -> String {
+        switch error {
+        case let error as TransportError: error.code == .timedOut ? "context deadline exceeded" : error.description
+        case let error as StatusError: error.status.message
+        default: "\(error)"
         }
     }
 
     private func peer(_ target: Target) async throws -> RemoteServers.Peer {
-        if let text = target.url { return try RemoteServers.Peer(external: text) }
-        guard let (namespace, name, port, path) = target.service else {
+        let authority = target.caBundle.isEmpty ? nil : String(decoding: target.caBundle, as: UTF8.self)
+        if let text = target.url { return try RemoteServers.Peer(external: text, authorityPEM: authority) }
+        guard let service = target.service else {
             throw StatusError.internalError("webhook has neither URL nor service")
         }
+        let namespace = service.namespace
+        let name = service.name
         let resolver = ServiceResolver(stored: self.stored, usesEndpoints: self.stored.routesToEndpoints)
-        let location = try await resolver.location(namespace: namespace, name: name, port: port ?? 443)
-        let url = HTTPURL(isSecure: true, host: location.host, port: location.port, path: path ?? "/")
-        return RemoteServers.Peer(url: url, serverName: "\(name).\(namespace).svc")
+        let location = try await resolver.location(namespace: namespace, name: name, port: service.port ?? 443)
+        let url = HTTPURL(isSecure: true, host: location.host, port: location.port, path: service.path ?? "/")
+        return RemoteServers.Peer(url: url, authorityPEM: authority, serverName: "\(name).\(namespace).svc")
     }
 }
 
 extension WebhookServices.Target {
     init(_ client: AdmissionRegistrationV1.WebhookClientConfig) {
-        let service = client.service.map { ($0.namespace, $0.name, $0.port, $0.path) }
+        let service = client.service.map {
+            Service(namespace: $0.namespace, name: $0.name, port: $0.port, path: $0.path)
+        }
         self.init(url: client.url, service: service, caBundle: client.caBundle)
     }
 
     init(_ client: APIExtensionsV1.WebhookClientConfig) {
-        let service = client.service.map { ($0.namespace, $0.name, $0.port, $0.path) }
+        let service = client.service.map {
+            Service(namespace: $0.namespace, name: $0.name, port: $0.port, path: $0.path)
+        }
         self.init(url: client.url, service: service, caBundle: client.caBundle)
     }
 
     /// The URL in messages, where a service has its DNS name.
     fileprivate var shownURL: String {
-        if self.url == nil, let (namespace, name, port, path) = self.service {
-            return "https://\(name).\(namespace).svc:\(port ?? 443)\(Self.cleaned(path ?? ""))"
+        if self.url == nil, let service {
+            let host = "\(service.name).\(service.namespace).svc"
+            return "https://\(host):\(service.port ?? 443)\(Self.cleaned(service.path ?? ""))"
         }
         let (authority, path) = String((self.url ?? "").trimmingPrefix("https://")).cut(at: "/")
         return "https://\(authority)\(Self.cleaned(path ?? ""))"

@@ -1,0 +1,36 @@
+internal import Core
+internal import KubernetesAPI
+
+extension [WebhookCheck] {
+    /// The findings about the webhooks that cannot be called. Those with the same fault share one.
+    var findings: [Finding] {
+        self.compactMap(\.fault).distinct.flatMap { fault in
+            let failing = self.filter { $0.fault == fault }
+            let admission = failing.filter { $0.configuration != nil }
+            let conversion = failing.filter { $0.configuration == nil }
+            return [admission.admissionFinding, conversion.conversionFinding].compactMap(\.self)
+        }
+    }
+
+    private var admissionFinding: Finding? {
+        guard let first else { return nil }
+        let deletion = "kubectl delete " + self.compactMap(\.configuration).distinct.joined(separator: " ")
+        let names = self.map(\.name).distinct
+        return Finding(
+            .webhookDown,
+            "the API refuses the writes that need the webhook\(names.count == 1 ? "" : "s") \(names.abridged)",
+            cause: first.fault,
+            remedy: "bring its server back; if its add-on is gone for good, run `\(deletion)`"
+        )
+    }
+
+    private var conversionFinding: Finding? {
+        guard let first else { return nil }
+        return Finding(
+            .webhookDown,
+            "the API cannot convert between the versions of \(self.map(\.name).abridged)",
+            cause: first.fault,
+            remedy: "bring the server of the conversion webhook back; even the CRD's deletion may wait for it"
+        )
+    }
+}

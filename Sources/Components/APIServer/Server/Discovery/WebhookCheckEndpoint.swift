@@ -1,0 +1,53 @@
+internal import APIRules
+internal import Blocking
+internal import Core
+internal import Documents
+internal import KubernetesAPI
+
+/// Serves `WebhookCheck.path`: tries the conversion webhooks, and the admission webhooks whose failure refuses a write.
+struct WebhookCheckEndpoint: Sendable {
+    private typealias Webhook = (check: WebhookCheck, target: WebhookServices.Target)
+
+    let stored: StoredObjects
+    /// Nil when admission webhooks are not served.
+    let admission: AdmissionWebhooks?
+
+    func respond(_ request: ServerRequest) async -> ServerResponse? {
+        guard request.info.path == WebhookCheck.path else { return nil }
+        let webhooks = self.admissionWebhooks + self.conversionWebhooks
+        // An operator may have hundreds of CRDs with the same webhook.
+        let targets = Array(Set(webhooks.map(\.target)))
+        let faults = await targets.mapAtOnce { await WebhookServices(stored: self.stored).fault(of: $0) }
+        let faultByTarget = Dictionary(uniqueKeysWithValues: zip(targets, faults)).compactMapValues(\.self)
+        let checks = webhooks.map { check, target in
+            var check = check
+            check.fault = faultByTarget[target]
+            return check.json
+        }
+        return ServerResponse(contentType: "application/json", bytes: JSONValue.array(checks).encoded)
+    }
+
+    private var admissionWebhooks: [Webhook] {
+        guard let admission else { return [] }
+        let kinds = [
+            ("mutatingwebhookconfiguration", WebhookHook.all(admission.mutating.configurations.all)),
+            ("validatingwebhookconfiguration", WebhookHook.all(admission.validating.configurations.all)),
+        ]
+        return kinds.flatMap { kind, hooks in
+            hooks.filter { !$0.ignoresFailures && !$0.criteria.rules.isEmpty }.map { hook in
+                (WebhookCheck(name: hook.name, configuration: "\(kind)/\(hook.configuration)"), .init(hook.client))
+            }
+        }
+    }
+
+    private var conversionWebhooks: [Webhook] {
+        var known = Set<GroupResource>()
+        return self.stored.catalog.resources.resources.compactMap { definition in
+            let resource = definition.groupVersionResource.groupResource
+            guard let client = definition.custom?.converter?.clientConfig, known.insert(resource).inserted else {
+                return nil
+            }
+            return (WebhookCheck(name: "\(resource)"), .init(client))
+        }
+    }
+}

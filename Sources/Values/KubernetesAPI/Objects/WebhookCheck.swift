@@ -1,0 +1,33 @@
+package import Documents
+
+/// The outcome of the API server's attempt to reach a webhook on which requests depend, for `martlet status`. Only the
+/// server knows its own way there, which may lead through a tunnel or a proxy.
+package struct WebhookCheck: Hashable, Sendable {
+    /// The path at which the server tries all such webhooks, and answers with a JSON array of the outcomes.
+    package static let path = "/martlet/webhooks"
+
+    /// The name of an admission webhook, or that of the CRD of a conversion webhook.
+    package var name: String
+    /// An admission webhook's configuration, as kubectl names it: `mutatingwebhookconfiguration/NAME`.
+    package var configuration: String?
+    /// The reason why it cannot be called; nil if it answers.
+    package var fault: String?
+
+    package init(name: String, configuration: String? = nil) {
+        self.name = name
+        self.configuration = configuration
+    }
+
+    /// Reads an element of the server's answer.
+    package init(_ json: JSONValue) {
+        self.init(name: json["name"]?.string ?? "", configuration: json["configuration"]?.string)
+        self.fault = json["fault"]?.string
+    }
+
+    package var json: JSONValue {
+        [
+            "name": .string(self.name), "configuration": self.configuration.map(JSONValue.string) ?? .null,
+            "fault": self.fault.map(JSONValue.string) ?? .null,
+        ]
+    }
+}
