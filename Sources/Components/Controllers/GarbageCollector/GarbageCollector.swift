@@ -1,5 +1,6 @@
 package import ControllerRuntime
 package import Core
+internal import Documents
 package import KubernetesAPI
 package import KubernetesClient
 
@@ -12,7 +13,7 @@ package struct GarbageCollector: Controller {
     static let orphan = "orphan"
     /// Retry interval for an owner whose kind is not served.
     private static let unknownPeriod = Duration.seconds(30)
-    /// Retry interval for an owner that waits for an aggregated server.
+    /// Retry interval for an owner whose dependents cannot all be listed.
     private static let silencePeriod = Duration.seconds(5)
 
     private let graph: OwnerGraph
@@ -79,14 +80,8 @@ package struct GarbageCollector: Controller {
                 result.requeue(at: now + world.listingPause)
                 return result
             }
-            // A dependent that kept its reference would be collected when its server is back.
-            guard !isOrphaning || world.silentAPIs(having: \.isWatchable).isEmpty else {
-                result.requeue(at: now + Self.silencePeriod)
-                return result
-            }
-            result.writes =
-                isOrphaning ? self.orphanDependents(of: node, world) : self.deleteDependents(of: node, world)
-            return result
+            guard isOrphaning else { return Reconciliation(self.deleteDependents(of: node, world)) }
+            return self.orphaning(by: node, world, now: now)
         }
         var result = Reconciliation(self.collect(node, world))
         let namespace = node.metadata.namespace
@@ -96,6 +91,33 @@ package struct GarbageCollector: Controller {
             result.events.append(Self.misplacedOwner(reference, of: node, world))
         }
         return result
+    }
+
+    /// Orphans an owner's dependents once all of them are known. One that kept its reference would be collected as soon
+    /// as its kind can be listed again.
+    private func orphaning(by node: OwnerGraph.Node, _ world: borrowing World, now: Instant) -> Reconciliation {
+        var waiting = Reconciliation()
+        waiting.requeue(at: now + Self.silencePeriod)
+        guard world.silentAPIs(having: \.isWatchable).isEmpty else { return waiting }
+        let orphaning = Reconciliation(self.orphanDependents(of: node, world))
+        let namespace = node.metadata.namespace.nonEmpty
+        let unlistable = world.unlistable
+        let unknown = world.customResources.filter {
+            unlistable.contains($0.resource) && ($0.isNamespaced || namespace == nil)
+        }
+        guard !unknown.isEmpty else { return orphaning }
+        // A kind usually fails because of some of its objects, so a namespace without any need not wait.
+        let lists = unknown.map { kind in
+            var request = APIRequest(.list, kind.resource, namespace: namespace)
+            request.query = [("limit", "1")]
+            return request
+        }
+        let names = unknown.map { "\($0.resource.groupResource)" }.joined(separator: ", ")
+        waiting.warning = "its dependents cannot be orphaned until these can be listed: \(names)"
+        return Reconciliation(asking: lists) { [waiting] answers in
+            let areEmpty = answers.allSatisfy { (try? $0.get()).map { ($0["items"]?.array ?? []).isEmpty } == true }
+            return areEmpty ? orphaning : waiting
+        }
     }
 
     /// Returns the event about an owner in another namespace. Nothing else would explain why the object is or is not

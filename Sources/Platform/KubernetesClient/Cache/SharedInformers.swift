@@ -236,11 +236,11 @@ public final class SharedInformers: Sendable {
                 // All that is cached is then void, even what seems to be newer than the list.
                 if cursor.wasRewound { list.resourceVersion = "\(UInt64.max)" }
                 self.replace(scope, with: list)
-                self.triedToList(scope)
+                self.triedToList(scope, hasFailed: false)
             case .failed(let error, let whileListing):
                 guard whileListing else { break }
                 if isTyped, (error as? StatusError)?.isNotFound == true { self.replace(scope, with: nil) }
-                self.triedToList(scope)
+                self.triedToList(scope, hasFailed: true)
             case .watchEnded: break
             }
             guard self.clock.steady() - lastForgotten >= Self.deletionMemory else { continue }
@@ -276,13 +276,18 @@ public final class SharedInformers: Sendable {
     }
 
     /// For optional and custom resources one attempt is enough: no controller must wait for one that cannot be listed.
-    private func triedToList(_ scope: InformerScope) {
+    private func triedToList(_ scope: InformerScope, hasFailed: Bool) {
         if self.state.withLock({ $0.availability[scope]?.versions.isEmpty == false }) { self.synced(scope) }
         let isFirst = self.state.withLock { state in
             if scope.customType == nil, state.unsynced.contains(scope) {
                 state.world.unlisted.insert(scope.resource)
             } else if scope.customType == nil {
                 state.world.unlisted.remove(scope.resource)
+            }
+            if hasFailed, state.custom.scopes[scope] != nil {
+                state.world.unlistable.insert(scope.resource)
+            } else if scope.customType == nil {
+                state.world.unlistable.remove(scope.resource)
             }
             return state.untried.remove(scope) != nil
         }

@@ -10,12 +10,14 @@ public struct World: Sendable {
     /// The resources that CRDs add, sorted by CRD name, followed by those of the aggregated servers that answer, each
     /// in its preferred version.
     package private(set) var customResources: [DefinedResource] = []
-    /// The APIService names of those servers' APIServices.
+    /// The names of those servers' APIServices.
     package private(set) var answeringServices: Set<String> = []
     /// The last discovery of the aggregated servers.
     package var aggregatedVersions: [AggregatedVersion] = []
     /// The custom resources whose first list has not finished yet, and the built-in ones whose lists have all failed.
     package internal(set) var unlisted: Set<GroupVersionResource> = []
+    /// The custom resources whose last list has failed, so that objects may be missing.
+    package internal(set) var unlistable: Set<GroupVersionResource> = []
     private var readCheck: ReadCheck?
 
     /// Creates an empty world, which a test can fill with ``insert(_:indexes:)``.
@@ -128,6 +130,7 @@ public struct World: Sendable {
     mutating func forget(_ scope: InformerScope) {
         self.stores[scope] = nil
         self.unlisted.remove(scope.resource)
+        self.unlistable.remove(scope.resource)
     }
 
     private func scope<T: KubernetesObject>(reading type: T.Type) -> InformerScope {
