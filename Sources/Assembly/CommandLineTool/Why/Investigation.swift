@@ -152,9 +152,16 @@ struct Investigation {
                     of: (self.evidence.list(type, in: object.name) ?? []).filter(\.isBeingDeleted).prefix(Self.podsMax)
                 )
             }
-            if object.condition("NamespaceDeletionDiscoveryFailure")?.status == .true {
-                causes += await self.causes(of: self.evidence.list("apiservices") ?? [])
+        }
+        let awaitsDiscovery = object.condition("NamespaceDeletionDiscoveryFailure")?.status == .true
+        if awaitsDiscovery || object.metadata.finalizers.contains("orphan") {
+            // Kubernetes also waits for the metrics APIs, and then names them in its condition.
+            let named = object.condition("NamespaceDeletionDiscoveryFailure")?.message ?? ""
+            let services = (await self.evidence.list("apiservices") ?? []).filter { service in
+                let group = APIRegistrationV1.APIService(viewing: service.json).spec.group
+                return named.contains(" \(group)/") || !APIRegistrationV1.APIService.metricsGroups.contains(group)
             }
+            causes += await self.causes(of: services)
         }
         let isPod = object.resource.objectPrefix == "pod"
         if isPod, let cause = await self.lostNode(of: CoreV1.Pod(viewing: object.json)) { causes.append(cause) }

@@ -6,6 +6,8 @@ struct NamespaceConditions {
     private let contents: [String]
     private let finalizers: [String]
     private let silentAPIs: [String]
+    /// The error with which the server has answered a deletion of content.
+    var failure: StatusError?
 
     /// - Parameter silentAPIs: the group versions whose objects cannot be listed.
     init(_ remaining: [(GroupVersionResource, [MetaV1.ObjectMeta])], silentAPIs: [String]) {
@@ -46,19 +48,21 @@ struct NamespaceConditions {
                 "Discovery failed for some groups, \(self.silentAPIs.count) failing: "
                     + "unable to retrieve the complete list of server APIs: \(stale)"
             )
+        let deletion: (MetaV1.ConditionStatus, String, String) =
+            self.failure.map {
+                (
+                    .true, "ContentDeletionFailed",
+                    "Failed to delete all resource types, 1 remaining: \($0.status.message)"
+                )
+            }
+            ?? (.false, "ContentDeleted", "All content successfully deleted, may be waiting on finalization")
         let conditions: [(CoreV1.NamespaceConditionType, (MetaV1.ConditionStatus, String, String))] = [
             (.namespaceDeletionDiscoveryFailure, discovery),
             (
                 .namespaceDeletionGroupVersionParsingFailure,
                 (.false, "ParsedGroupVersions", "All legacy kube types successfully parsed")
             ),
-            (
-                .namespaceDeletionContentFailure,
-                (
-                    .false, "ContentDeleted",
-                    "All content successfully deleted, may be waiting on finalization"
-                )
-            ),
+            (.namespaceDeletionContentFailure, deletion),
             (.namespaceContentRemaining, content), (.namespaceFinalizersRemaining, held),
         ]
         return conditions.map { type, value in

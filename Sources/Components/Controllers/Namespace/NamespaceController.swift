@@ -62,7 +62,12 @@ package struct NamespaceController: Controller {
         finalized.spec.finalizers.removeAll { $0 == .kubernetes }
         let release = Write(.updateSubresource(finalized.underlying, "finalize")).tolerating(.notFound, .conflict)
         let removals = contents.map { Write(.purge($0, namespace: key.name)).tolerating(.notFound) }
-        return Reconciliation([podRemoval] + removals + [release])
+        var result = Reconciliation([podRemoval] + removals + [release])
+        result.conclusion = { failure in
+            guard failure?.cause is StatusError else { return nil }
+            return Self.report(NamespaceConditions([], silentAPIs: []), failure: failure, of: namespace, now: now)
+        }
+        return result
     }
 
     /// The cached objects of those resources that have any in a namespace.
@@ -91,12 +96,24 @@ package struct NamespaceController: Controller {
         for (resource, objects) in remaining where objects.contains(where: { !$0.isDeleting }) {
             result.writes.append(Write(.deleteAll(resource, namespace: namespace.metadata.name)))
         }
-        var updated = namespace
-        updated.status.conditions = NamespaceConditions(remaining, silentAPIs: silentAPIs)
-            .merged(into: namespace.status.conditions, now: now)
-        if updated != namespace { result.writes.append(.updateStatus(updated).tolerating(.notFound)) }
+        let conditions = NamespaceConditions(remaining, silentAPIs: silentAPIs)
+        result.conclusion = { Self.report(conditions, failure: $0, of: namespace, now: now) }
         result.requeue(at: now + Self.retryPeriod)
         return result
+    }
+
+    /// Returns the write of a namespace's conditions; nil if it has them.
+    private static func report(
+        _ conditions: NamespaceConditions,
+        failure: ReconcileError?,
+        of namespace: CoreV1.Namespace,
+        now: Instant
+    ) -> Write? {
+        var conditions = conditions
+        conditions.failure = failure?.cause as? StatusError
+        var updated = namespace
+        updated.status.conditions = conditions.merged(into: namespace.status.conditions, now: now)
+        return updated == namespace ? nil : .updateStatus(updated).tolerating(.notFound)
     }
 }
 

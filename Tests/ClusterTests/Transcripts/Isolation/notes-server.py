@@ -2,6 +2,7 @@
 
 import http.server
 import json
+import os
 import queue
 import ssl
 import sys
@@ -35,7 +36,8 @@ class Handler(http.server.BaseHTTPRequestHandler):
 
     def status(self, code, reason=""):
         outcome = "Success" if code == 200 else "Failure"
-        self.send({"kind": "Status", "apiVersion": "v1", "code": code, "reason": reason, "status": outcome}, code)
+        head = {"kind": "Status", "apiVersion": "v1", "code": code, "status": outcome}
+        self.send(head | {"reason": reason, "message": f"{reason} by the notes server"}, code)
 
     def read_body(self):
         if "Content-Length" in self.headers or "Transfer-Encoding" not in self.headers:
@@ -51,6 +53,8 @@ class Handler(http.server.BaseHTTPRequestHandler):
             {"name": plural, "singularName": kind.lower(), "kind": kind, "namespaced": True, "verbs": verbs}
             for plural, (kind, verbs) in KINDS.items()
         ]
+        scale = {"name": "notes/scale", "group": "autoscaling", "version": "v1", "kind": "Scale"}
+        resources.append(scale | {"namespaced": True, "verbs": ["get", "update"]})
         self.send({"kind": "APIResourceList", "groupVersion": "notes.example/v1", "resources": resources})
 
     def watch(self, kind, version):
@@ -65,6 +69,13 @@ class Handler(http.server.BaseHTTPRequestHandler):
             event = events.get()
             if event["object"]["kind"] == kind:
                 self.wfile.write(json.dumps(event).encode() + b"\n")
+
+    def scale(self, item, body):
+        if self.command == "PUT":
+            item["spec"] = json.loads(body)["spec"]
+            record("MODIFIED", item)
+        head = {"kind": "Scale", "apiVersion": "autoscaling/v1", "metadata": item["metadata"]}
+        self.send(head | {"spec": item["spec"], "status": item["spec"] | {"selector": "app=note"}})
 
     def serve(self):
         body = self.read_body()
@@ -86,6 +97,10 @@ class Handler(http.server.BaseHTTPRequestHandler):
             self.send(item, 201)
         elif name and not found:
             self.status(404, "NotFound")
+        elif plural == "memos" and os.path.exists("memos-are-forbidden"):
+            self.status(403, "Forbidden")
+        elif parts[7:] == ["scale"]:
+            self.scale(objects[found[0]], body)
         elif self.command == "PATCH":
             objects[found[0]]["metadata"].update(json.loads(body)["metadata"])
             record("MODIFIED", objects[found[0]])
@@ -105,7 +120,7 @@ class Handler(http.server.BaseHTTPRequestHandler):
             items = [objects[key] for key in found]
             self.send(head | {"metadata": {"resourceVersion": str(len(history) + 1)}, "items": items})
 
-    do_GET = do_POST = do_PATCH = do_DELETE = serve
+    do_GET = do_POST = do_PUT = do_PATCH = do_DELETE = serve
 
 
 server = http.server.ThreadingHTTPServer(("", 18443), Handler)
