@@ -18,11 +18,8 @@ package struct SyncWatch: Sendable {
         while true {
             try await clock.tick(every: LoopTable.interval)
             let pace = self.member.syncPace
-            if pace.pendingWrite != nil, pace.pendingWrite == former.pendingWrite {
-                Loop.addObstacle(to: "sync") { [layout] in "it waits for the disk of \(layout.store)" }
-            } else {
-                Loop.removeObstacle(to: "sync")
-            }
+            let hangs = pace.pendingWrite != nil && pace.pendingWrite == former.pendingWrite
+            Loop.setObstacle(to: "sync", hangs ? "it waits for the disk of \(self.layout.store)" : nil)
             record.write(pace.slowness.map { [self.finding($0)] } ?? [])
             former = pace
         }

@@ -119,7 +119,7 @@ final class KubeletSession: Sendable {
         let server = try self.makeServer(cgroups: cgroups)
         let port = try await server?.bind() ?? 0
         try await withThrowingTaskGroup(of: Void.self) { group in
-            group.addPart("pods") { await self.pods.run() }
+            group.addLoop("pod admission") { await self.pods.run() }
             group.addPart("runtime watcher") { await RuntimeWatcher(context: self.context, pods: self.pods).run() }
             group.addLoop("log rotation", timeout: LoopTable.longTimeout) {
                 await LogRotator(context: self.context).run()
@@ -283,7 +283,7 @@ final class KubeletSession: Sendable {
             if node?.status.conditions.contains(where: { $0.status == .unknown }) ?? false { statusWakeup.signal() }
         }
         if let credentials = cluster.credentials {
-            group.addPart("certificate manager") { await credentials.run() }
+            group.addLoop("client certificate", timeout: LoopTable.longTimeout) { await credentials.run() }
         }
         if let claims = self.tools.claims {
             group.addPart("DRA drivers") { await self.followDrivers(of: claims, cluster.client) }

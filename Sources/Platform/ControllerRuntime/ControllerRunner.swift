@@ -27,6 +27,7 @@ final class ControllerRunner<C: Controller>: Sendable {
     private let loop: ReconcileLoop
     private let queue = Mutex(WorkQueue<C.Key>())
     private let throttle = Mutex(Throttle<C.Key>())
+    private let outage = Mutex(WriteOutage<C.Key>())
 
     /// Registers with the informers, which must not run yet.
     init(
@@ -100,6 +101,7 @@ final class ControllerRunner<C: Controller>: Sendable {
         await self.waitForSync()
         await withDiscardingTaskGroup { group in
             await self.loop.run {
+                Loop.setObstacle(to: "write", self.outage.withLock { $0.cause })
                 guard self.queue.withLock({ $0.processingCount }) < Self.workersMax else { return .onChange }
                 let now = self.clock.now()
                 switch self.queue.withLock({ $0.next(now: now) }) {
@@ -147,10 +149,12 @@ final class ControllerRunner<C: Controller>: Sendable {
         self.report(decision, on: key)
         do {
             try await self.execute(decision)
+            self.outage.withLock { $0.succeeded(key, hasWritten: !decision.writes.isEmpty) }
             if decision.warning == nil { self.logger.succeeded(to: "reconcile", "\(key)") }
             self.finish(key, decidedAt: now, requeueAt: decision.requeueAt, failed: false)
         } catch {
             self.logger.failed(to: "reconcile", "\(key)", cause: error, logAfter: self.logDelay(for: error, decision))
+            self.outage.withLock { $0.failed(key, error: error) }
             self.finish(key, decidedAt: now, requeueAt: decision.requeueAt, failed: true)
         }
     }
@@ -284,7 +288,9 @@ final class ControllerRunner<C: Controller>: Sendable {
         let cameToRest = !failed && requeueAt.map { $0 > decidedAt } ?? true
         self.throttle.withLock { $0.record(key, cameToRest: cameToRest, now: self.clock.steady()) }
         let now = self.clock.now()
+        let standsForOutage = self.outage.withLock { $0.key == key }
         self.queue.withLock { queue in
+            if standsForOutage { queue.add(key, at: now + WriteOutage<C.Key>.retryInterval) }
             if failed { queue.addRateLimited(key, now: now) } else { queue.forget(key) }
             // If the clock was set back meanwhile, the requeue time may be years away.
             if let requeueAt { queue.add(key, at: now < decidedAt ? now : requeueAt) }

@@ -59,6 +59,29 @@ struct RetentionTests {
         }
     }
 
+    @Test func onlyTheWritesOfOneIntervalEndItEarly() async throws {
+        var retention = HistoryRetention(duration: .zero)
+        retention.quotaBytes = 1_600_000
+        let scene = Scene(retention)
+        func write() async throws -> Int64 {
+            _ = try await RecordedStore(history: scene.history).put(Scene.key, [UInt8](repeating: 1, count: 60_000))
+            return try await scene.store.currentRevision()
+        }
+        var horizon: Int64 { scene.history.horizon.load(ordering: .relaxed) }
+        async let _ = scene.compactor.run()
+        var revisions: [Int64] = []
+        for _ in 0..<4 {
+            try await scene.clock.waitForSleeper()
+            #expect(horizon == revisions.dropLast().last ?? 0)
+            revisions.append(try await write())
+            try await scene.clock.waitForSleeper()
+            scene.clock.advance(by: Compactor.interval)
+        }
+        try await scene.clock.waitForSleeper()
+        _ = [try await write(), try await write()]
+        #expect(try await becomesTrue(within: .seconds(60), every: .milliseconds(5)) { horizon == revisions.last })
+    }
+
     @Test func versionsAndTheirJournalExpireWithAge() async throws {
         let scene = Scene(HistoryRetention(duration: .seconds(3600)))
         let revisions = try await scene.write(times: 9)

@@ -72,7 +72,7 @@ final class CertificateManager: Sendable {
             // The pair in memory is not written again, since an operator may have removed the file to get a new key.
             let isLost = self.state.withLock { $0.wasStored } && self.plan.store.current() == nil
             guard rest <= .zero || isLost || !self.isKnown(at: now) else {
-                try? await self.clock.sleep(for: min(rest, Self.lookInterval))
+                try? await Loop.rest { try await self.clock.sleep(for: min(rest, Self.lookInterval)) }
                 continue
             }
             do {

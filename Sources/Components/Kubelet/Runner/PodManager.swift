@@ -40,7 +40,8 @@ final class PodManager: Sendable {
             // The admitted pods that have not terminated. Admission is serial, so that no resource is granted twice.
             var present: [PodRunner] = []
             var resizes = ResizeQueue()
-            for await request in self.requests {
+            var requests = self.requests.makeAsyncIterator()
+            while let request = await Loop.rest({ await requests.next(isolation: #isolation) }) {
                 present.removeAll { !self.hasRunner(uid: $0.uid) || !$0.takesRoom }
                 resizes.retain { uid in present.contains { $0.uid == uid } }
                 switch request {
@@ -51,7 +52,9 @@ final class PodManager: Sendable {
                     // A rejection would leave a dead pod behind, and its controller would only send the next one.
                     if self.admission.shutdown.holdsNewPods { runner.send(.suspended(grace: nil)) }
                     group.addTask {
-                        await runner.run(refusal: refusal)
+                        await Loop.run("pod \(runner.name)", timeout: LoopTable.longTimeout, isLasting: false) {
+                            await runner.run(refusal: refusal)
+                        }
                         await self.deleteIfSkipped(uid: runner.uid)
                         if !Task.isCancelled { self.forget(runner) }
                     }

@@ -49,7 +49,8 @@ final class PodRunner: Sendable {
     }
 
     private var context: KubeletContext { self.tools.context }
-    private var name: String { "\(self.first.metadata.namespace)/\(self.first.metadata.name)" }
+    /// The pod's namespace and name.
+    var name: String { "\(self.first.metadata.namespace)/\(self.first.metadata.name)" }
 
     /// Sends an input to the pod's machine.
     func send(_ input: PodInput) {
@@ -84,7 +85,8 @@ final class PodRunner: Sendable {
         var pendingSince = self.first.status.startTime == nil ? self.context.clock.steady() : nil
         await withDiscardingTaskGroup { group in
             group.addTask { await self.showStatus() }
-            for await input in self.inputs {
+            var inputs = self.inputs.makeAsyncIterator()
+            while let input = await Loop.rest({ await inputs.next(isolation: #isolation) }) {
                 if case .desired(let pod) = input {
                     work = GuardedWork(pod: pod)
                     self.context.counters.lifecycle.countResizes(from: machine.resize.wanted.spec, to: pod.spec)

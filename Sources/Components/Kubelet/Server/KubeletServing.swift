@@ -64,7 +64,7 @@ struct KubeletServing: Sendable {
             if let server = self.server { group.addPart("kubelet's server") { try await server.run() } }
             if let renew = self.renew { group.addPart("certificate renewal") { await self.repeatedly(renew) } }
             if let (manager, pairs) = self.requested {
-                group.addPart("certificate manager") { await manager.run() }
+                group.addLoop("serving certificate", timeout: LoopTable.longTimeout) { await manager.run() }
                 group.addPart("kubelet's server") { try await self.serve(pairs) }
             }
             try await group.next()

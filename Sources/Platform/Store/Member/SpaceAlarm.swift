@@ -67,7 +67,7 @@ extension StoreMember {
                 }
                 self.logger.succeeded(to: "reclaim space in the store")
             } catch {
-                self.logger.failed(to: "reclaim space in the store", cause: error)
+                self.logger.failed(to: "reclaim space in the store", cause: error, holdsUpLoop: true)
             }
             try await clock.tick(every: .seconds(self.status.now.hasSpaceAlarm ? 1 : 10))
         }

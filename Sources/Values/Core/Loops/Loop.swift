@@ -97,6 +97,12 @@ package final class Loop: Sendable {
         }
     }
 
+    /// Adds the obstacle of an activity, or removes it if `text` is nil.
+    package static func setObstacle(to activity: StaticString, _ text: String?) {
+        guard let text else { return Self.removeObstacle(to: activity) }
+        Self.addObstacle(to: activity) { text }
+    }
+
     /// Takes one look at the loop, and returns its health if it is stuck.
     func check(now: Instant) -> LoopHealth? {
         let (progress, obstacle) = self.state.withLock { state in

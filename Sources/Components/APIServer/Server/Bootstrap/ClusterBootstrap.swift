@@ -68,6 +68,7 @@ struct ClusterBootstrap: Sendable {
         // This maps each step's index to the generation in which it had nothing left to do.
         var settled: [Int: UInt64] = [:]
         while (try? await self.service.clock.tick(every: self.interval)) != nil {
+            var failure: (any Error)?
             for (place, step) in steps.enumerated() {
                 let generation = step.generation()
                 if let generation, settled[place] == generation { continue }
@@ -78,8 +79,10 @@ struct ClusterBootstrap: Sendable {
                 } catch {
                     if Task.isCancelled { return }
                     logger.failed(to: "reconcile bootstrap objects", "step \(place)", cause: error)
+                    failure = error
                 }
             }
+            Loop.setObstacle(to: "keep objects", failure.map { "failed to reconcile bootstrap objects: \($0)" })
         }
     }
 

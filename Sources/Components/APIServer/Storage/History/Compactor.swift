@@ -28,6 +28,7 @@ struct Compactor: Sendable {
         while true {
             await self.history.growth.wait(atMost: Self.interval, on: self.clock)
             if Task.isCancelled { return }
+            self.history.grownBytes.store(0, ordering: .relaxed)
             await self.attempt {
                 let current = try await self.store.currentRevision()
                 self.history.mark(current)
@@ -109,7 +110,7 @@ struct Compactor: Sendable {
             try await step()
             self.logger.succeeded(to: "compact the store")
         } catch {
-            self.logger.failed(to: "compact the store", cause: error, logAfter: .zero)
+            self.logger.failed(to: "compact the store", cause: error, logAfter: .zero, holdsUpLoop: true)
         }
     }
 }

@@ -44,9 +44,10 @@ final class StoreHistory: Sendable {
     let retention: HistoryRetention
     /// The revision below which ordinary lists and watches are refused, as if the store were compacted there.
     let horizon = Atomic<Int64>(0)
-    /// It is signalled whenever this server has written `HistoryRetention.growthBytesMax`.
+    /// It is signalled when `grownBytes` passes `HistoryRetention.growthBytesMax`.
     let growth = WakeupSignal()
-    private let grownBytes = Atomic<Int64>(0)
+    /// The size of this server's writes since the last compaction began.
+    let grownBytes = Atomic<Int64>(0)
     private let encryption: EncryptionAtRest?
     private let serverID: String
     private let clock: any WallClock
@@ -80,10 +81,8 @@ final class StoreHistory: Sendable {
     /// - Parameter written: the size of the new value. The sum of these bounds the store's growth since a revision.
     func record(_ key: [UInt8], revision: Int64, written: Int) {
         let bytes = Int64(written + 2 * key.count + Self.overheadBytes)
-        if self.grownBytes.wrappingAdd(bytes, ordering: .relaxed).newValue > self.retention.growthBytesMax {
-            self.grownBytes.store(0, ordering: .relaxed)
-            self.growth.signal()
-        }
+        let grown = self.grownBytes.wrappingAdd(bytes, ordering: .relaxed)
+        if (grown.oldValue..<grown.newValue).contains(self.retention.growthBytesMax) { self.growth.signal() }
         guard self.isOn else { return }
         guard key.count <= Self.keyBytesMax, !Self.renewed.contains(where: { key.starts(with: $0.utf8) }) else {
             return self.count(bytes: bytes)
@@ -158,7 +157,12 @@ final class StoreHistory: Sendable {
                 self.logger.succeeded(to: "write the history's journal")
             }
         } catch {
-            self.logger.failed(to: "write the history's journal", cause: error, logAfter: .seconds(30))
+            self.logger.failed(
+                to: "write the history's journal",
+                cause: error,
+                logAfter: .seconds(30),
+                holdsUpLoop: true
+            )
         }
     }
 

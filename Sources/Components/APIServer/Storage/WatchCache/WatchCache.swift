@@ -65,7 +65,7 @@ final class WatchCache: Sendable {
                 try await self.follow(clock: clock) { logger.succeeded(to: "watch the store", self.name) }
             } catch {
                 if Task.isCancelled || self.isOver { break }
-                logger.failed(to: "watch the store", self.name, cause: error, logAfter: .zero)
+                logger.failed(to: "watch the store", self.name, cause: error, logAfter: .zero, holdsUpLoop: true)
             }
             if self.isOver { return }
             self.reset()
@@ -91,7 +91,8 @@ final class WatchCache: Sendable {
         didOpen()
         for waiter in waiters { waiter.resume(returning: nil) }
         if self.isOver { return }
-        for try await batch in watch {
+        var batches = watch.makeAsyncIterator()
+        while let batch = try await Loop.rest({ try await batches.next(isolation: #isolation) }) {
             guard batch.hasFormerStates else {
                 throw StoreError(.compacted, "an object's state before revision \(batch.revision) is lost")
             }

@@ -82,7 +82,9 @@ final class WatchCaches: Sendable {
             group.addTask { await self.visitAll(every: Self.progressInterval) { $0.requestProgress() } }
             group.addTask { await self.visitAll(every: Self.ageInterval) { $0.age() } }
             for await watchCache in self.started {
-                group.addTask { await watchCache.run(logger: self.logger, clock: self.clock) }
+                group.addTask {
+                    await Loop.run("watch caches") { await watchCache.run(logger: self.logger, clock: self.clock) }
+                }
             }
             group.cancelAll()
         }
