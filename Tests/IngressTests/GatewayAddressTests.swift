@@ -45,10 +45,13 @@ struct GatewayAddressTests {
         #expect(outcome.whole.proxyObjects.map(\.service.spec.type) == [.loadBalancer])
     }
 
-    @Test(arguments: [("cluster-local", [62_778]), ("internal", [])])
-    mutating func aPrivateGatewayGetsNoLoadBalancerAndNoUDP(value: String, ports: [Int]) throws {
+    @Test(arguments: [
+        ("annotations", "cluster-local", [62_778]), ("labels", "cluster-local", [62_778]),
+        ("annotations", "internal", []),
+    ])
+    mutating func aPrivateGatewayGetsNoLoadBalancerAndNoUDP(place: String, value: String, ports: [Int]) throws {
         self.scene.settings.gatewayAddresses = .pool
-        let wish = "gatewayClassName: martlet, infrastructure: {annotations: {martlet.io/visibility: \(value)}}"
+        let wish = "gatewayClassName: martlet, infrastructure: {\(place): {martlet.io/visibility: \(value)}}"
         try self.scene.add(.gateway, "web", "\(wish), listeners: [\(Self.http), {name: dns, port: 53, protocol: UDP}]")
         let outcome = try self.scene.settle()
         #expect(outcome.table.ports.map(\.number) == ports && outcome.table.ports.allSatisfy { $0.isPrivate == true })

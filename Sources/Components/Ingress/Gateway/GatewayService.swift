@@ -19,13 +19,17 @@ struct GatewayService {
     let isSettled: Bool
     private(set) var proxy: ProxyService
     private let supply: GatewayAddressSupply
-    /// The values of the annotation for visibility, which the Gateway and its `spec.infrastructure` may each have.
+    /// The values of the annotation for visibility, which the Gateway and its `spec.infrastructure` may each have. A
+    /// label counts too, since that mistake would leave the Gateway open.
     private let visibilities: [String]
 
     init(for gateway: GatewayAPI.Gateway, supply: GatewayAddressSupply, world: World) {
         self.gateway = gateway
-        let annotations = [gateway.metadata.annotations, gateway.spec?.infrastructure?.annotations]
-        self.visibilities = annotations.compactMap { $0?[Self.visibility.key] }
+        let infrastructure = gateway.spec?.infrastructure
+        let marks = [
+            gateway.metadata.annotations, gateway.metadata.labels, infrastructure?.annotations, infrastructure?.labels,
+        ]
+        self.visibilities = marks.compactMap { $0?[Self.visibility.key] }
         let isPrivate = !self.visibilities.isEmpty
         self.supply = isPrivate ? .clusterIPs : supply
         let name = gateway.key.name
@@ -34,7 +38,6 @@ struct GatewayService {
         // A name may be longer than the value of a label.
         if name.utf8.count <= 63 { self.proxy.labels["\(GatewayKind.group)/gateway-name"] = name }
         self.isSettled = gateway.isTrue("Accepted")
-        let infrastructure = gateway.spec?.infrastructure
         let isCustomized = [infrastructure?.labels, infrastructure?.annotations].contains { $0?.isEmpty == false }
         let isOffered = !self.isSettled && (supply == .pool || isCustomized)
         self.hasOwnAddress =
