@@ -208,11 +208,24 @@ final class Evidence {
         return found?.message
     }
 
+    /// Reads something that a pod's node has; nil if that fails, which is normal for a container that has just ended.
+    /// A node that is too slow leaves a gap, since the answer might have named the cause.
+    private func fromNode(_ what: String, _ read: @escaping @Sendable () async throws -> String) async -> String? {
+        let seconds = 10
+        do {
+            let text = try await self.session.waiting(for: what, limit: .seconds(seconds), read)
+            if text == nil { self.gaps.append("\(what) (no answer within \(seconds) s)") }
+            return text
+        } catch {
+            return nil
+        }
+    }
+
     /// Returns the last lines that a container wrote.
     func lastLines(of container: String, in pod: CoreV1.Pod, isPrevious: Bool) async -> [String] {
         var request = APIRequest.stream("log", of: pod.key, container: container)
         request.query += [("tailLines", "5"), ("limitBytes", "4096"), ("previous", "\(isPrevious)")]
-        let text = try? await self.session.waiting(for: "the log of \(pod.title)", limit: .seconds(10)) {
+        let text = await self.fromNode("the log of \(pod.title)") {
             [client = self.session.client, request] in
             String(decoding: try await client.bytes(request), as: UTF8.self)
         }
@@ -223,7 +236,7 @@ final class Evidence {
     func listeners(in pod: CoreV1.Pod) async -> [Listener]? {
         guard self.probes else { return nil }
         for name in pod.spec.containers.map(\.name) {
-            let table = try? await self.session.waiting(for: "the ports of \(pod.title)", limit: .seconds(10)) {
+            let table = await self.fromNode("the ports of \(pod.title)") {
                 [client = self.session.client] in
                 // The exit code does not count, since a kernel without IPv6 lacks the second file.
                 let command = ["cat", "/proc/net/tcp", "/proc/net/tcp6"]

@@ -131,7 +131,8 @@ extension Investigation {
             service,
             .selectorMatchesNothing,
             message: "no pod has the labels of its selector, \(wanted)" + Self.guess(similar),
-            details: similar == nil ? present.distinct.prefix(3).map { "there are pods with \($0)" } : [],
+            details: similar == nil
+                ? present.filter { !$0.isEmpty }.distinct.prefix(3).map { "there are pods with \($0)" } : [],
             fix: ["set", "selector", service.shortTitle, similar ?? "KEY=VALUE"]
         )
     }

@@ -26,7 +26,11 @@ fault() {
         (set -e; eval "$commands") > $1.setup 2>&1
         local status=$?
         [ $status = 0 ] || { echo "$1: the setup has failed: $(head -n 5 $1.setup)"; exit; }
-        mctl why $2 > $1.answer 2>&1
+        # While all faults of a batch are set up at once, the node may be too slow for `why`, which then says so.
+        for _ in 1 2 3; do
+            mctl why $2 > $1.answer 2>&1
+            grep -q 'no answer within' $1.answer || break
+        done
         grep -qiE -- "$3" <(grep -v ^Checked: $1.answer) || [[ $1 =~ ^($UNSOLVED)$ ]] || { echo "$1: missed"; cat $1.answer; }
         [ -z "$ANSWERS" ] || cp $1.answer "$ANSWERS"
         kubectl delete deployments,statefulsets,daemonsets,cronjobs,jobs,pods --all --wait=false &> /dev/null
