@@ -30,7 +30,7 @@ def configuration(script, name):
         "controllers": {"nodeMonitorPeriod": "2s", "nodeMonitorGracePeriod": "25s"},
         "kubelet": {"evictionPressureTransitionPeriod": "5s", "crashLoopBackOff": {"maxContainerRestartPeriod": "5s"}},
     }
-    if script.has("fill-store"):
+    if script.has("fill-store") or script.has("churn"):
         settings["store"] = {"quotaBytes": 20_000_000}
     if script.has("expire") and script.shape.nodes.index(name) < script.shape.control_planes:
         settings["history"] = {"retention": f"{RETENTION_SECONDS}s"}

@@ -15,6 +15,7 @@ class Watcher:
         self.servers = servers
         self.names = frozenset()
         self.version = None
+        self.expirations = 0
         self.before_event, self.before_watch = before_event, before_watch
         self.is_wanted = True
         threading.Thread(target=self._run, daemon=True).start()
@@ -27,6 +28,7 @@ class Watcher:
             except Unavailable as error:
                 if error.status in (410, 504):
                     self.version = None
+                    self.expirations += 1
             time.sleep(0.2)
 
     def _follow(self, server):
