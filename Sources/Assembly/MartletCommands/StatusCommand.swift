@@ -11,7 +11,7 @@ struct StatusCommand: AsyncParsableCommand {
         discussion: """
             It changes nothing, and also works while the API is down or Martlet is stopped: it then lists the pods \
             that the runtime knows. The exit status is 0 if all is well, 2 if something needs attention, and 1 if \
-            there is no cluster here.
+            it cannot look, as without a cluster or without root.
             """
     )
 

@@ -1,3 +1,4 @@
+internal import Documents
 internal import Linux
 
 extension RuntimeConfiguration {
@@ -12,9 +13,7 @@ extension RuntimeConfiguration {
         if (try? self.findShim()) == nil {
             missing.append("the shim \(Self.shimName) is missing: it belongs beside martlet, or into /usr/local/bin")
         }
-        let plugins = NetworkTemplate.plugins.filter { name in
-            !self.pluginDirectories.contains { Files.exists("\($0)/\(name)") }
-        }
+        let plugins = NetworkTemplate.plugins.filter(self.lacks)
         if !plugins.isEmpty {
             let names = plugins.joined(separator: ", ")
             missing.append(
@@ -28,4 +27,15 @@ extension RuntimeConfiguration {
         }
         return missing
     }
+
+    /// Returns the plugins that others have put into the CNI configuration for new pods, and whose programs are
+    /// missing. Blocks.
+    package func missingNetworkPlugins() -> [String] {
+        let list = try? NetworkConfigurations(directory: self.cniConfDir, ignoredPlugins: self.ignoredNetworkPlugins)
+            .current()
+        let types = (list?.plugins ?? []).compactMap { $0["type"]?.string }
+        return types.filter { !NetworkTemplate.plugins.contains($0) && self.lacks(plugin: $0) }
+    }
+
+    private func lacks(plugin: String) -> Bool { !self.pluginDirectories.contains { Files.exists("\($0)/\(plugin)") } }
 }

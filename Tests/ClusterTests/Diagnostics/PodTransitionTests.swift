@@ -43,6 +43,26 @@ struct PodTransitionTests {
         #expect(findings.count == count)
     }
 
+    @Test func aRunningContainerDoesNotHideTheOthers() {
+        let start = CoreV1.ContainerStateRunning { $0.startedAt.seconds = Self.begin }
+        var running = CoreV1.ContainerStatus { $0.state.running = start }
+        (running.name, running.started) = ("proxy", true)
+        func findings(policy: CoreV1.RestartPolicy?) -> [String] {
+            self.findings(after: 301) { pod in
+                Self.waiting("PodInitializing")(&pod)
+                pod.spec.initContainers = [CoreV1.Container { ($0.name, $0.restartPolicy) = ("proxy", policy) }]
+                pod.status.initContainerStatuses = [running]
+            }
+        }
+        #expect(findings(policy: .always).count == 1)
+        #expect(findings(policy: nil) == [])
+        let besideMain = self.findings(after: 301) { pod in
+            Self.waiting("ContainerCreating")(&pod)
+            pod.status.containerStatuses.append(running)
+        }
+        #expect(besideMain.count == 1)
+    }
+
     @Test func aPodIsStuckInEndingUnlessOnlyFinalizersKeepIt() {
         func deleted(grace: Int64) -> (inout CoreV1.Pod) -> Void {
             {

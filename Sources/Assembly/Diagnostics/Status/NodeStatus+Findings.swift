@@ -1,5 +1,6 @@
 internal import Core
 internal import KubernetesClient
+internal import Supervision
 
 // The judgement of a status. It does no I/O.
 extension NodeStatus {
@@ -25,9 +26,19 @@ extension NodeStatus {
     /// True if the API says that this node is ready.
     var isReady: Bool { self.nodes.contains { $0.name == self.name && $0.isReady } }
 
+    private static let restart = "run `martlet stop` and `martlet up --detach`, which leaves the pods running"
+
     /// One finding for the loops that wait for the same thing. Without the API, nearly all of them do.
     private var loopFindings: [Finding] {
         guard self.apiFailure == nil else { return [] }
+        // No loop of a younger node can be stuck yet.
+        let nodeAge = Duration.seconds(self.time &- (self.startedAt ?? self.time))
+        if self.loops == [], nodeAge > LoopTable.timeout {
+            let step = RemedyStep.wait(Self.restart)
+            return [
+                Finding(.trialFailed, "the loops cannot be checked", cause: "their record is damaged", steps: [step])
+            ]
+        }
         let groups = Dictionary(grouping: (self.loops ?? []).filter(\.isStuck), by: \.obstacle).values
         return groups.sorted { $0[0].name < $1[0].name }.map { loops in
             let names = loops.map(\.name).abridged
@@ -36,7 +47,7 @@ extension NodeStatus {
                 .loopStuck,
                 "\(names) \(loops.count == 1 ? "has" : "have") made no progress for \(age)",
                 cause: loops[0].obstacle,
-                steps: [.wait("mend the other findings first, and see `martlet logs`; if it lasts, restart Martlet")]
+                steps: [.wait("mend any other findings first, and see `martlet logs`; if it lasts, \(Self.restart)")]
             )
         }
     }
@@ -52,13 +63,14 @@ extension NodeStatus {
         guard self.process != nil else {
             return [Finding(.stopped, "Martlet is not running", steps: [self.remedies.start])]
         }
+        let restart = "Martlet restarts it when it ends, or has hung for \(Watchdog.timeoutSeconds) s"
         var findings = self.components.compactMap { component in
             component.failure.map {
                 Finding(
                     .componentUnhealthy,
                     "\(component.name) is unhealthy",
                     cause: $0,
-                    steps: [.wait("see `martlet logs`; Martlet keeps restarting it")]
+                    steps: [.wait("see `martlet logs`; " + restart)]
                 )
             }
         }

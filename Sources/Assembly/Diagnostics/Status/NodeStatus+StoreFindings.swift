@@ -42,7 +42,7 @@ extension NodeStatus {
         }
         return self.store.compactMap { member in
             guard let failure = member.failure else { return nil }
-            let own = [RemedyStep.wait("wait while Martlet restarts it; `martlet logs` says why it has ended")]
+            let own = [RemedyStep.wait("wait while Martlet restarts it; `martlet logs` says what has happened")]
             let steps = member.name == self.name ? own : Self.clockSteps(for: member) + Self.bringBack(member.name)
             return Finding(
                 .memberSilent,

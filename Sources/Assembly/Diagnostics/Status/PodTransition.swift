@@ -39,13 +39,18 @@ enum PodTransition: String, CaseIterable {
         case .starting:
             guard deletion == nil, pod.status.phase == .pending else { return nil }
             let preparing = pod.status.initContainerStatuses
-            let finished = preparing.prefix { $0.state.terminated?.exitCode == 0 }
+            let sidecars = Set(pod.spec.initContainers.filter { $0.restartPolicy == .always }.map(\.name))
+            let finished = preparing.prefix {
+                $0.state.terminated?.exitCode == 0 || sidecars.contains($0.name) && $0.started == true
+            }
+            let others = pod.status.containerStatuses.filter { $0.state.waiting != nil }
             // Any other reason, such as ErrImagePull, is the node's answer, which the pod's owner sees.
-            let isUnanswered = (Array(preparing.dropFirst(finished.count)) + pod.status.containerStatuses).allSatisfy {
+            let isUnanswered = (Array(preparing.dropFirst(finished.count)) + others).allSatisfy {
                 ["ContainerCreating", "PodInitializing"].contains($0.state.waiting?.reason)
             }
             let scheduling = pod.status.conditions.first { $0.type == .podScheduled }?.lastTransitionTime
-            let lastStep = finished.last?.state.terminated?.finishedAt ?? scheduling ?? pod.metadata.creationTimestamp
+            let preparation = finished.last.flatMap { $0.state.terminated?.finishedAt ?? $0.state.running?.startedAt }
+            let lastStep = preparation ?? scheduling ?? pod.metadata.creationTimestamp
             return isUnanswered ? lastStep.seconds : nil
         }
     }

@@ -86,11 +86,13 @@ package struct StatusSurvey: Sendable {
             + ImageArchives(directory: self.node.layout.images).findings
         let reported = FindingRecord.Topic.running.flatMap { FindingRecord(self.node.layout, $0).findings }
         let ofFiles = isRunning ? self.options.components.flatMap { $0.findings(self.options) } : []
+        let ofSupervisor = Self.findings(aboutSupervisor: status.process)
         let refusals = await preflight + obstacles
         // The remedy of an obstacle ends with a start, which by itself would only fail again.
         let hasRemedy = await !obstacles.isEmpty
         let findings = status.findings(including: await ofComponents.compactMap(\.self).flatMap(\.self) + ofFiles)
-        status.attention = refusals + findings.filter { $0.kind != .stopped || !hasRemedy } + reported + files
+        status.attention =
+            refusals + findings.filter { $0.kind != .stopped || !hasRemedy } + reported + files + ofSupervisor
         let isUnchecked = await ofComponents.contains(nil) || status.trials == nil
         if status.attention.isEmpty, isUnchecked { status.attention = [Self.unchecked] }
         return status
@@ -226,6 +228,12 @@ package struct StatusSurvey: Sendable {
         async let probed = directories.mapAtOnce { await HungDisk.holdsUpWrite(to: $0) ? $0 : nil }
         if self.options.runsStore, await HungDisk.holdsUpStore(holding: layout.pidFile) { return layout.store }
         return await probed.compactMap(\.self).first
+    }
+
+    private static func findings(aboutSupervisor pid: Int32?) -> [Finding] {
+        guard let pid, ProcessTree.isStopped(pid) else { return [] }
+        let what = "the supervisor is stopped, so nothing is restarted and no stuck loop is reported"
+        return [Finding(.componentUnhealthy, what, steps: [.run("kill -CONT \(pid)")])]
     }
 
     private func components(of supervisor: Int32) -> [ComponentHealth] {

@@ -3,7 +3,7 @@ internal import Runtime
 
 /// The health of a node's loops, in a file of the state directory. The supervisor writes it for `martlet status`.
 package struct LoopRecord: Sendable {
-    private let path: String
+    package let path: String
 
     package init(_ layout: ClusterLayout) { self.path = "\(layout.health).loops.json" }
 

@@ -164,8 +164,9 @@ package final class ProcessSupervisor {
             self.board.supervisor.publish(loops: hung)
         }
         let versions = [self.board.supervisor.loopsVersion] + self.roles.map { self.board[$0].loopsVersion }
+        let isCurrent = versions == self.recordedLoops && Files.exists(self.loopRecord.path)
         // After an error, such as a full disk, the next iteration tries again.
-        guard versions != self.recordedLoops, (try? self.loopRecord.write(self.board.loops)) != nil else { return }
+        guard !isCurrent, (try? self.loopRecord.write(self.board.loops)) != nil else { return }
         self.recordedLoops = versions
     }
 

@@ -24,6 +24,9 @@ package enum ProcessTree {
         Self.all.filter { $0.parent == pid && $0.flags & Self.forkedWithoutExec != 0 }
     }
 
+    /// True if a signal has stopped the process.
+    package static func isStopped(_ pid: Int32) -> Bool { Self.all.contains { $0.pid == pid && $0.isStopped } }
+
     /// Returns the given processes together with all their descendants.
     package static func families(of pids: [Int32]) -> Set<Int32> {
         let children = Dictionary(grouping: Self.all, by: \.parent)

@@ -8,6 +8,18 @@ extension RuntimeSection: NodeComponent {
     package func tasks(on node: NodeContext) -> [ComponentTask] {
         node.options.externalRuntime == nil ? [("runtime", node.runRuntime)] : []
     }
+
+    package func findings(_ options: ClusterOptions) -> [Finding] {
+        guard options.externalRuntime == nil else { return [] }
+        return options.runtimeConfiguration.missingNetworkPlugins().map { plugin in
+            Finding(
+                .podNetwork,
+                "new pods get no network",
+                cause: "the CNI configuration names the plugin \(plugin), whose program is missing",
+                remedy: "install its add-on again, or take the plugin out of the files in \(options.networkDirectory)"
+            )
+        }
+    }
 }
 
 extension NodeContext {
