@@ -15,6 +15,8 @@ package struct GarbageCollector: Controller {
     private static let unknownPeriod = Duration.seconds(30)
     /// Retry interval for an owner whose dependents cannot all be listed.
     private static let silencePeriod = Duration.seconds(5)
+    /// The most objects of one kind that are read from the server in the place of an informer that fails.
+    private static let listLimit = 500
 
     private let graph: OwnerGraph
 
@@ -101,23 +103,34 @@ package struct GarbageCollector: Controller {
         guard world.silentAPIs(having: \.isWatchable).isEmpty else { return waiting }
         let orphaning = Reconciliation(self.orphanDependents(of: node, world))
         let namespace = node.metadata.namespace.nonEmpty
-        let unlistable = world.unlistable
-        let unknown = world.customResources.filter {
-            unlistable.contains($0.resource) && ($0.isNamespaced || namespace == nil)
+        let failing = world.failing
+        let doubtful = world.customResources.filter {
+            failing.contains($0.resource) && ($0.isNamespaced || namespace == nil)
         }
-        guard !unknown.isEmpty else { return orphaning }
-        // A kind usually fails because of some of its objects, so a namespace without any need not wait.
-        let lists = unknown.map { kind in
+        guard !doubtful.isEmpty else { return orphaning }
+        // A kind usually fails because of some of its objects, so the server may well list the owner's namespace.
+        let lists = doubtful.map { kind in
             var request = APIRequest(.list, kind.resource, namespace: namespace)
-            request.query = [("limit", "1")]
+            request.query = [("limit", "\(Self.listLimit)")]
             return request
         }
-        let names = unknown.map { "\($0.resource.groupResource)" }.joined(separator: ", ")
+        let names = doubtful.map { "\($0.resource.groupResource)" }.joined(separator: ", ")
         waiting.warning = "its dependents cannot be orphaned until these can be listed: \(names)"
+        let owner = node.metadata.uid
+        let known = Set(self.graph.dependents(of: owner, world).map(\.metadata.uid))
         return Reconciliation(asking: lists) { [waiting] answers in
-            let areEmpty = answers.allSatisfy { (try? $0.get()).map { ($0["items"]?.array ?? []).isEmpty } == true }
-            return areEmpty ? orphaning : waiting
+            let areKnown = answers.allSatisfy { Self.dependents(of: owner, in: $0)?.isSubset(of: known) == true }
+            return areKnown ? orphaning : waiting
         }
+    }
+
+    /// Returns the UIDs of an owner's dependents in a list; nil if the list has failed, or is incomplete.
+    private static func dependents(of owner: String, in answer: Inquiry.Answer) -> Set<String>? {
+        guard let list = try? answer.get(), list["metadata"]?["continue"]?.string?.nonEmpty == nil else { return nil }
+        let owned = (list["items"]?.array ?? []).compactMap { $0["metadata"] }.filter { metadata in
+            (metadata["ownerReferences"]?.array ?? []).contains { $0["uid"]?.string == owner }
+        }
+        return Set(owned.map { $0["uid"]?.string ?? "" })
     }
 
     /// Returns the event about an owner in another namespace. Nothing else would explain why the object is or is not

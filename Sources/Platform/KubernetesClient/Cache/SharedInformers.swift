@@ -236,12 +236,14 @@ public final class SharedInformers: Sendable {
                 // All that is cached is then void, even what seems to be newer than the list.
                 if cursor.wasRewound { list.resourceVersion = "\(UInt64.max)" }
                 self.replace(scope, with: list)
-                self.triedToList(scope, hasFailed: false)
+                self.noteAttempt(scope, hasFailed: false)
+                self.triedToList(scope)
             case .failed(let error, let whileListing):
+                if whileListing || error is StatusError { self.noteAttempt(scope, hasFailed: true) }
                 guard whileListing else { break }
                 if isTyped, (error as? StatusError)?.isNotFound == true { self.replace(scope, with: nil) }
-                self.triedToList(scope, hasFailed: true)
-            case .watchEnded: break
+                self.triedToList(scope)
+            case .watchEnded: self.noteAttempt(scope, hasFailed: false)
             }
             guard self.clock.steady() - lastForgotten >= Self.deletionMemory else { continue }
             lastForgotten = self.clock.steady()
@@ -275,19 +277,26 @@ public final class SharedInformers: Sendable {
         for handler in handlers { handler(change) }
     }
 
+    /// Records the outcome of a list or a watch of a custom resource.
+    private func noteAttempt(_ scope: InformerScope, hasFailed: Bool) {
+        self.state.withLock { state in
+            guard state.custom.scopes[scope] != nil else { return }
+            if hasFailed {
+                state.world.failing.insert(scope.resource)
+            } else {
+                state.world.failing.remove(scope.resource)
+            }
+        }
+    }
+
     /// For optional and custom resources one attempt is enough: no controller must wait for one that cannot be listed.
-    private func triedToList(_ scope: InformerScope, hasFailed: Bool) {
+    private func triedToList(_ scope: InformerScope) {
         if self.state.withLock({ $0.availability[scope]?.versions.isEmpty == false }) { self.synced(scope) }
         let isFirst = self.state.withLock { state in
             if scope.customType == nil, state.unsynced.contains(scope) {
                 state.world.unlisted.insert(scope.resource)
             } else if scope.customType == nil {
                 state.world.unlisted.remove(scope.resource)
-            }
-            if hasFailed, state.custom.scopes[scope] != nil {
-                state.world.unlistable.insert(scope.resource)
-            } else if scope.customType == nil {
-                state.world.unlistable.remove(scope.resource)
             }
             return state.untried.remove(scope) != nil
         }

@@ -16,8 +16,8 @@ public struct World: Sendable {
     package var aggregatedVersions: [AggregatedVersion] = []
     /// The custom resources whose first list has not finished yet, and the built-in ones whose lists have all failed.
     package internal(set) var unlisted: Set<GroupVersionResource> = []
-    /// The custom resources whose last list has failed, so that objects may be missing.
-    package internal(set) var unlistable: Set<GroupVersionResource> = []
+    /// The custom resources whose last list or watch has failed, so that objects may be missing.
+    package internal(set) var failing: Set<GroupVersionResource> = []
     private var readCheck: ReadCheck?
 
     /// Creates an empty world, which a test can fill with ``insert(_:indexes:)``.
@@ -130,7 +130,7 @@ public struct World: Sendable {
     mutating func forget(_ scope: InformerScope) {
         self.stores[scope] = nil
         self.unlisted.remove(scope.resource)
-        self.unlistable.remove(scope.resource)
+        self.failing.remove(scope.resource)
     }
 
     private func scope<T: KubernetesObject>(reading type: T.Type) -> InformerScope {

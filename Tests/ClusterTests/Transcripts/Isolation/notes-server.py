@@ -67,6 +67,8 @@ class Handler(http.server.BaseHTTPRequestHandler):
         self.end_headers()
         while True:
             event = events.get()
+            if os.path.exists("watches-are-forbidden"):
+                return
             if event["object"]["kind"] == kind:
                 self.wfile.write(json.dumps(event).encode() + b"\n")
 
@@ -111,6 +113,8 @@ class Handler(http.server.BaseHTTPRequestHandler):
             for key in found:
                 record("DELETED", objects.pop(key))
             self.status(200)
+        elif "watch" in query and os.path.exists("watches-are-forbidden"):
+            self.status(403, "Forbidden")
         elif "watch" in query:
             self.watch(kind, int(query.get("resourceVersion", 1)))
         elif name:
