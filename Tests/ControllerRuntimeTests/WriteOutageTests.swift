@@ -6,9 +6,10 @@ import Testing
 struct WriteOutageTests {
     private let failure = StatusError(.internalError, "the disk is on fire")
 
-    @Test func aRefusalIsNoOutage() {
+    @Test(arguments: [StatusError(.forbidden, "exceeded quota"), StatusError(.unset, "a webhook denies it", code: 500)])
+    func aRefusalIsNoOutage(refusal: StatusError) {
         var outage = WriteOutage<String>()
-        outage.failed("a", error: StatusError(.forbidden, "exceeded quota"))
+        outage.failed("a", error: refusal)
         #expect(outage.cause == nil)
     }
 
@@ -16,16 +17,16 @@ struct WriteOutageTests {
         var outage = WriteOutage<String>()
         outage.failed("a", error: self.failure)
         outage.failed("b", error: self.failure)
-        outage.succeeded("c", hasWritten: false)
+        outage.succeeded("c")
         #expect(outage.key == "a" && outage.cause?.contains("on fire") == true)
-        outage.succeeded("c", hasWritten: true)
+        outage.wrote()
         #expect(outage.cause == nil)
     }
 
     @Test func anOutageEndsWhenItsKeyHasNothingLeftToDo() {
         var outage = WriteOutage<String>()
         outage.failed("a", error: self.failure)
-        outage.succeeded("a", hasWritten: false)
+        outage.succeeded("a")
         #expect(outage.cause == nil)
     }
 }

@@ -149,7 +149,7 @@ final class ControllerRunner<C: Controller>: Sendable {
         self.report(decision, on: key)
         do {
             try await self.execute(decision)
-            self.outage.withLock { $0.succeeded(key, hasWritten: !decision.writes.isEmpty) }
+            self.outage.withLock { $0.succeeded(key) }
             if decision.warning == nil { self.logger.succeeded(to: "reconcile", "\(key)") }
             self.finish(key, decidedAt: now, requeueAt: decision.requeueAt, failed: false)
         } catch {
@@ -275,6 +275,7 @@ final class ControllerRunner<C: Controller>: Sendable {
     private func execute(_ write: Write) async throws {
         do {
             let name = try await self.executor.perform(write)
+            self.outage.withLock { $0.wrote() }
             if let event = write.onSuccess { self.record(event, name: name) }
         } catch let error as StatusError where write.tolerates(error) {
             return

@@ -1,6 +1,6 @@
-/// Notices that the API server fails all of a controller's writes. It does no I/O.
+/// Notices that a controller meets errors of the server, and no write succeeds. It does no I/O.
 ///
-/// A refusal (4xx) concerns one object and its owner, and is no outage.
+/// A refusal concerns one object and its owner, and is no outage, even if a webhook has given it the code 500.
 struct WriteOutage<Key: Equatable> {
     /// The longest wait of the key that stands for the outage, so that its end is noticed soon.
     static var retryInterval: Duration { .seconds(30) }
@@ -10,13 +10,15 @@ struct WriteOutage<Key: Equatable> {
     /// The last error of that key.
     private(set) var cause: String?
 
-    mutating func succeeded(_ key: Key, hasWritten: Bool) {
-        if hasWritten || key == self.key { self = Self() }
+    mutating func wrote() { self = Self() }
+
+    mutating func succeeded(_ key: Key) {
+        if key == self.key { self = Self() }
     }
 
     mutating func failed(_ key: Key, error: any Error) {
         guard self.key == nil || self.key == key else { return }
-        guard let status = error as? StatusError, status.code >= 500 else { return self = Self() }
+        guard let status = error as? StatusError, status.code >= 500, status.isRetriable else { return self = Self() }
         self.key = key
         self.cause = "failed to reconcile \(key): \(error)"
     }

@@ -26,19 +26,10 @@ extension NodeStatus {
     /// True if the API says that this node is ready.
     var isReady: Bool { self.nodes.contains { $0.name == self.name && $0.isReady } }
 
-    private static let restart = "run `martlet stop` and `martlet up --detach`, which leaves the pods running"
-
     /// One finding for the loops that wait for the same thing. Without the API, nearly all of them do.
     private var loopFindings: [Finding] {
         guard self.apiFailure == nil else { return [] }
-        // No loop of a younger node can be stuck yet.
-        let nodeAge = Duration.seconds(self.time &- (self.startedAt ?? self.time))
-        if self.loops == [], nodeAge > LoopTable.timeout {
-            let step = RemedyStep.wait(Self.restart)
-            return [
-                Finding(.trialFailed, "the loops cannot be checked", cause: "their record is damaged", steps: [step])
-            ]
-        }
+        let restart = "run `martlet stop` and `martlet up --detach`, which leaves the pods running"
         let groups = Dictionary(grouping: (self.loops ?? []).filter(\.isStuck), by: \.obstacle).values
         return groups.sorted { $0[0].name < $1[0].name }.map { loops in
             let names = loops.map(\.name).abridged
@@ -47,7 +38,7 @@ extension NodeStatus {
                 .loopStuck,
                 "\(names) \(loops.count == 1 ? "has" : "have") made no progress for \(age)",
                 cause: loops[0].obstacle,
-                steps: [.wait("mend any other findings first, and see `martlet logs`; if it lasts, \(Self.restart)")]
+                steps: [.wait("mend any other findings first, and see `martlet logs`; if it lasts, " + restart)]
             )
         }
     }

@@ -50,7 +50,10 @@ enum PodTransition: String, CaseIterable {
             }
             let scheduling = pod.status.conditions.first { $0.type == .podScheduled }?.lastTransitionTime
             let preparation = finished.last.flatMap { $0.state.terminated?.finishedAt ?? $0.state.running?.startedAt }
-            let lastStep = preparation ?? scheduling ?? pod.metadata.creationTimestamp
+            // A sidecar may have taken long to pass its startup probe.
+            let initialized = pod.status.conditions.first { $0.type == .initialized && $0.status == .true }
+            let initialization = preparing.isEmpty ? nil : initialized?.lastTransitionTime
+            let lastStep = initialization ?? preparation ?? scheduling ?? pod.metadata.creationTimestamp
             return isUnanswered ? lastStep.seconds : nil
         }
     }

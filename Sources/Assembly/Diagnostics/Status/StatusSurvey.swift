@@ -86,7 +86,7 @@ package struct StatusSurvey: Sendable {
             + ImageArchives(directory: self.node.layout.images).findings
         let reported = FindingRecord.Topic.running.flatMap { FindingRecord(self.node.layout, $0).findings }
         let ofFiles = isRunning ? self.options.components.flatMap { $0.findings(self.options) } : []
-        let ofSupervisor = Self.findings(aboutSupervisor: status.process)
+        let ofSupervisor = status.process.map(self.findings(aboutSupervisor:)) ?? []
         let refusals = await preflight + obstacles
         // The remedy of an obstacle ends with a start, which by itself would only fail again.
         let hasRemedy = await !obstacles.isEmpty
@@ -230,10 +230,15 @@ package struct StatusSurvey: Sendable {
         return await probed.compactMap(\.self).first
     }
 
-    private static func findings(aboutSupervisor pid: Int32?) -> [Finding] {
-        guard let pid, ProcessTree.isStopped(pid) else { return [] }
-        let what = "the supervisor is stopped, so nothing is restarted and no stuck loop is reported"
-        return [Finding(.componentUnhealthy, what, steps: [.run("kill -CONT \(pid)")])]
+    private func findings(aboutSupervisor pid: Int32) -> [Finding] {
+        if ProcessTree.isStopped(pid) {
+            let what = "the supervisor is stopped, so nothing is restarted and no stuck loop is reported"
+            return [Finding(.componentUnhealthy, what, steps: [.run("kill -CONT \(pid)")])]
+        }
+        let record = LoopRecord(self.node.layout)
+        guard record.isDamaged else { return [] }
+        let step = RemedyStep.run("rm \(record.path)")
+        return [Finding(.trialFailed, "the loops cannot be checked", cause: "their record is damaged", steps: [step])]
     }
 
     private func components(of supervisor: Int32) -> [ComponentHealth] {

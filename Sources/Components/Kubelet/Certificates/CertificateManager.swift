@@ -86,7 +86,13 @@ final class CertificateManager: Sendable {
             } catch {
                 guard !Task.isCancelled else { return }
                 failures.add()
-                self.logger.failed(to: "request certificate", self.plan.signer.rawValue, cause: error, logAfter: .zero)
+                self.logger.failed(
+                    to: "request certificate",
+                    self.plan.signer.rawValue,
+                    cause: error,
+                    logAfter: .zero,
+                    holdsUpLoop: true
+                )
                 try? await self.clock.sleep(for: backoff.next())
             }
         }

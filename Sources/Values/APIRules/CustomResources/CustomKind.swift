@@ -32,6 +32,9 @@ package final class CustomKind: CustomFields {
     package let converter: APIExtensionsV1.WebhookConversion?
     private let columns: [CustomColumn]
 
+    /// False if nothing is ever converted.
+    package var hasOtherVersions: Bool { self.schemas.count > 1 }
+
     init(
         _ definition: APIExtensionsV1.CustomResourceDefinition,
         _ version: APIExtensionsV1.CustomResourceDefinitionVersion,

@@ -44,7 +44,9 @@ struct WebhookCheckEndpoint: Sendable {
         var known = Set<GroupResource>()
         return self.stored.catalog.resources.resources.compactMap { definition in
             let resource = definition.groupVersionResource.groupResource
-            guard let client = definition.custom?.converter?.clientConfig, known.insert(resource).inserted else {
+            guard let custom = definition.custom, custom.hasOtherVersions, let client = custom.converter?.clientConfig,
+                known.insert(resource).inserted
+            else {
                 return nil
             }
             return (WebhookCheck(name: "\(resource)"), .init(client))
