@@ -10,7 +10,7 @@ from api import Unavailable
 from faults import need
 from model import Violation
 from moving import PATIENCE_SECONDS, ask, need_health
-from system import WORLD, note, wait_for
+from system import WORLD, wait_for
 from watcher import Watcher
 
 # Together the large ones are twice the store's quota, so that it has to compact while the watchers are behind.
@@ -55,7 +55,8 @@ def churn(cluster, _, size="large"):
     is_over.set()
     if not wait_for(lambda: not wrong_watchers() or time.sleep(0.5), PATIENCE_SECONDS):
         raise Violation("lost event", f"these watchers stay wrong about some objects: {wrong_watchers()}")
-    note(f"the watchers' expirations: { {pace: each.expirations for pace, each in watchers.items()} }")
+    if size == "large" and not watchers["lagging"].expirations:
+        raise Violation("lost event", "the lagging watcher was never overtaken, so the churn has proved nothing")
     for watcher in watchers.values():
         watcher.stop()
     insist("DELETE", f"{path}/{names[-1]}")

@@ -82,6 +82,23 @@ struct RetentionTests {
         #expect(try await becomesTrue(within: .seconds(60), every: .milliseconds(5)) { horizon == revisions.last })
     }
 
+    @Test func largeWritesWaitForACompactorThatIsBehind() async throws {
+        var retention = HistoryRetention(duration: .zero)
+        retention.quotaBytes = 1_600_000
+        let scene = Scene(retention)
+        let store = RecordedStore(history: scene.history)
+        let large = [UInt8](repeating: 1, count: 250_000)
+        _ = try await store.put(Scene.key, large)
+        async let held = store.put(Scene.key, large)
+        try await scene.clock.waitForSleeper()
+        _ = try await store.put(Scene.key, [2])
+        #expect(try await scene.store.get(Scene.key).value?.value == [2])
+        scene.history.grownBytes.store(0, ordering: .relaxed)
+        scene.clock.advance(by: .seconds(1))
+        _ = try await held
+        #expect(try await scene.store.get(Scene.key).value?.value == large)
+    }
+
     @Test func versionsAndTheirJournalExpireWithAge() async throws {
         let scene = Scene(HistoryRetention(duration: .seconds(3600)))
         let revisions = try await scene.write(times: 9)

@@ -29,6 +29,10 @@ final class StoreHistory: Sendable {
     private static let unwrittenMax = 256
     /// The size of a record in the store and of its journal entry, apart from the key and the value.
     private static let overheadBytes = 192
+    /// The size from which a write waits for the compactor. Smaller ones, such as Leases and statuses, never do.
+    private static let largeBytes = 16 << 10
+    private static let waitMax = Duration.seconds(10)
+    private static let waitInterval = Duration.milliseconds(20)
 
     private struct State {
         var unwritten: [JournalSegment] = []
@@ -76,6 +80,17 @@ final class StoreHistory: Sendable {
 
     /// False if nothing is retained. The journal of an earlier run then expires, and no new one is written.
     var isOn: Bool { self.retention.duration > .zero }
+
+    /// Holds up a large write while the compactor is far behind. Otherwise a quick writer would fill the store with old
+    /// versions during a single pass.
+    func awaitCompactor(beforeWriting bytes: Int) async throws {
+        guard bytes >= Self.largeBytes, self.isCompactorBehind else { return }
+        _ = try await becomesTrue(within: Self.waitMax, every: Self.waitInterval, clock: self.clock) {
+            !self.isCompactorBehind
+        }
+    }
+
+    private var isCompactorBehind: Bool { self.grownBytes.load(ordering: .relaxed) / 2 > self.retention.growthBytesMax }
 
     /// Records a write that the store has acknowledged.
     /// - Parameter written: the size of the new value. The sum of these bounds the store's growth since a revision.
