@@ -18,7 +18,7 @@ enum RequestBody {
         /// Warnings from the request's field validation.
         var warnings: [String]
 
-        /// Returns the object, and leaves the warnings for the answer to a request.
+        /// Returns the object, and leaves the warnings for the answer to a request. They often explain a refusal, too.
         func object(warning request: ServerRequest) -> Message {
             self.warnings.forEach(request.notes.warn)
             return self.object

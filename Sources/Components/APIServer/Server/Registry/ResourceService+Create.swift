@@ -10,7 +10,6 @@ extension ResourceService {
     func create(_ call: ResourceCall, _ encoder: ObjectEncoder) async throws -> ServerResponse {
         guard call.name.isEmpty else { throw StatusError.methodNotAllowed }
         let body = try await RequestBody.decode(call.request, of: call.definition)
-        // An unknown field often explains a refusal, too.
         return encoder.response(try encoder.encode(try await self.create(body, call)), status: 201)
     }
 
