@@ -41,7 +41,7 @@ final class PodManager: Sendable {
             var present: [PodRunner] = []
             var resizes = ResizeQueue()
             var requests = self.requests.makeAsyncIterator()
-            while let request = await Loop.rest({ await requests.next(isolation: #isolation) }) {
+            while let request = await requests.nextAfterRest() {
                 present.removeAll { !self.hasRunner(uid: $0.uid) || !$0.takesRoom }
                 resizes.retain { uid in present.contains { $0.uid == uid } }
                 switch request {

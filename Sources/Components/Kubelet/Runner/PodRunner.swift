@@ -86,7 +86,7 @@ final class PodRunner: Sendable {
         await withDiscardingTaskGroup { group in
             group.addTask { await self.showStatus() }
             var inputs = self.inputs.makeAsyncIterator()
-            while let input = await Loop.rest({ await inputs.next(isolation: #isolation) }) {
+            while let input = await inputs.nextAfterRest() {
                 if case .desired(let pod) = input {
                     work = GuardedWork(pod: pod)
                     self.context.counters.lifecycle.countResizes(from: machine.resize.wanted.spec, to: pod.spec)

@@ -58,7 +58,7 @@ package final class Loop: Sendable {
     }
 
     /// Waits for the next work, which may take any time.
-    package static func rest<Value>(_ wait: () async throws -> Value) async rethrows -> Value {
+    package static func rest<Value, Failure>(_ wait: () async throws(Failure) -> Value) async throws(Failure) -> Value {
         guard let loop = Self.own else { return try await wait() }
         loop.state.withLock { $0.progress.beginRest() }
         defer { loop.state.withLock { $0.progress.endRest() } }
@@ -117,6 +117,13 @@ package final class Loop: Sendable {
         /// Keeps the loop from its next work, or lets it go on.
         func stall(_ isStalled: Bool) { self.state.withLock { $0.isStalled = isStalled } }
     #endif
+}
+
+extension AsyncIteratorProtocol {
+    /// Returns the next element. The wait for it is the rest of the caller's `Loop`.
+    package mutating func nextAfterRest() async throws(Failure) -> Element? {
+        try await Loop.rest { () async throws(Failure) in try await self.next(isolation: #isolation) }
+    }
 }
 
 extension ThrowingTaskGroup where ChildTaskResult == Void, Failure == any Error {

@@ -92,7 +92,7 @@ final class WatchCache: Sendable {
         for waiter in waiters { waiter.resume(returning: nil) }
         if self.isOver { return }
         var batches = watch.makeAsyncIterator()
-        while let batch = try await Loop.rest({ try await batches.next(isolation: #isolation) }) {
+        while let batch = try await batches.nextAfterRest() {
             guard batch.hasFormerStates else {
                 throw StoreError(.compacted, "an object's state before revision \(batch.revision) is lost")
             }
