@@ -39,7 +39,7 @@ struct SimulatedKubelet: Controller {
         status.podIP = pod.spec.hostNetwork ? status.hostIP : Self.address(of: pod)
         status.containerStatuses = pod.spec.containers.map { Self.status(of: $0, isDone: isDone, at: time) }
         status.initContainerStatuses = pod.spec.initContainers.map {
-            Self.status(of: $0, isDone: isDone || $0.restartPolicy != .always, at: time)
+            Self.status(of: $0, isDone: isDone || !$0.isSidecar, at: time)
         }
         for type in [CoreV1.PodConditionType.initialized, .containersReady, .ready] {
             status.conditions.removeAll { $0.type == type }

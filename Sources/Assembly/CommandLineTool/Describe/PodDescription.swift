@@ -84,7 +84,7 @@ struct PodDescription {
 
     private func conditions(_ out: inout Description) {
         let gates = self.pod.spec.readinessGates.map(\.conditionType).map { type in
-            ["\(type) ", "\(self.pod.status.conditions.first { $0.type == type }?.status.rawValue ?? "<none>") "]
+            ["\(type) ", "\(self.pod.status.condition(type)?.status.rawValue ?? "<none>") "]
         }
         if !gates.isEmpty { out.table("Readiness Gates:", header: ["Type", "Status"], rows: gates, underlined: false) }
         guard !self.pod.status.conditions.isEmpty else { return }

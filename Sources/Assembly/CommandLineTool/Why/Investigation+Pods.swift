@@ -53,7 +53,7 @@ extension Investigation {
         }
         if !hasStarted, let cause = await self.deviceSetup(of: pod) { return cause }
         if !hasStarted, let cause = await self.setup(of: pod, since: .min) { return cause }
-        let sidecars = pod.spec.initContainers.filter { $0.restartPolicy == .always }.map(\.name)
+        let sidecars = pod.spec.initContainers.filter(\.isSidecar).map(\.name)
         if let running = pod.status.initContainerStatuses.first(where: {
             $0.state.running != nil && !sidecars.contains($0.name)
         }) {
@@ -441,7 +441,7 @@ extension CoreV1.Pod {
 
     /// Returns the condition of a type; an empty one if there is none.
     func condition(_ type: CoreV1.PodConditionType) -> CoreV1.PodCondition {
-        self.status.conditions.first { $0.type == type } ?? CoreV1.PodCondition()
+        self.status.condition(type) ?? CoreV1.PodCondition()
     }
 
     /// Returns the number of a port that is given by its number or name; nil for an unknown name.

@@ -39,7 +39,7 @@ enum PodTransition: String, CaseIterable {
         case .starting:
             guard deletion == nil, pod.status.phase == .pending else { return nil }
             let preparing = pod.status.initContainerStatuses
-            let sidecars = Set(pod.spec.initContainers.filter { $0.restartPolicy == .always }.map(\.name))
+            let sidecars = Set(pod.spec.initContainers.filter(\.isSidecar).map(\.name))
             let finished = preparing.prefix {
                 $0.state.terminated?.exitCode == 0 || sidecars.contains($0.name) && $0.started == true
             }
@@ -48,11 +48,11 @@ enum PodTransition: String, CaseIterable {
             let isUnanswered = (Array(preparing.dropFirst(finished.count)) + others).allSatisfy {
                 ["ContainerCreating", "PodInitializing"].contains($0.state.waiting?.reason)
             }
-            let scheduling = pod.status.conditions.first { $0.type == .podScheduled }?.lastTransitionTime
+            let scheduling = pod.status.condition(.podScheduled)?.lastTransitionTime
             let preparation = finished.last.flatMap { $0.state.terminated?.finishedAt ?? $0.state.running?.startedAt }
             // A sidecar may have taken long to pass its startup probe.
-            let initialized = pod.status.conditions.first { $0.type == .initialized && $0.status == .true }
-            let initialization = preparing.isEmpty ? nil : initialized?.lastTransitionTime
+            let initialized = preparing.isEmpty ? nil : pod.status.condition(.initialized)
+            let initialization = initialized?.status == .true ? initialized?.lastTransitionTime : nil
             let lastStep = initialization ?? preparation ?? scheduling ?? pod.metadata.creationTimestamp
             return isUnanswered ? lastStep.seconds : nil
         }

@@ -113,7 +113,7 @@ struct ReplicaCalculator: Sendable {
                 requests[pod.metadata.name] = Double(request.milliValue)
                 continue
             }
-            let containers = pod.spec.containers + pod.spec.initContainers.filter { $0.restartPolicy == .always }
+            let containers = pod.spec.containers + pod.spec.initContainers.filter(\.isSidecar)
             if let only, !containers.contains(where: { $0.name == only }) {
                 throw Failure("container \(only) not found in Pod \(pod.metadata.name)")
             }
@@ -144,7 +144,7 @@ struct ReplicaCalculator: Sendable {
 
     /// True if a pod's CPU usage reflects its startup rather than load.
     private func isStarting(_ pod: CoreV1.Pod, measuredSince since: Instant) -> Bool {
-        guard let ready = pod.condition(.ready), let start = pod.status.startTime?.instant else { return true }
+        guard let ready = pod.status.condition(.ready), let start = pod.status.startTime?.instant else { return true }
         let transition = ready.lastTransitionTime.instant
         if self.now - start < Self.initializationPeriod { return ready.status == .false || since < transition }
         return ready.status == .false && transition - start < Self.readinessDelay

@@ -41,7 +41,7 @@ package struct StaleDisruptionController: Controller {
 
     /// Returns an active pod's true `DisruptionTarget` condition, unless the kubelet set it: that one is never reset.
     private static func announcement(_ pod: CoreV1.Pod) -> CoreV1.PodCondition? {
-        guard pod.isActive, let condition = pod.condition(.disruptionTarget), condition.status == .true,
+        guard pod.isActive, let condition = pod.status.condition(.disruptionTarget), condition.status == .true,
             condition.reason != "TerminationByKubelet"
         else { return nil }
         return condition

@@ -41,7 +41,9 @@ struct PodEndpoint: Hashable {
         if self.ports.isEmpty, !service.spec.ports.isEmpty { return nil }
         self.isTerminating = pod.metadata.deletionTimestamp != nil
         self.isServing = pod.isReady
-        if let time = pod.condition(.ready)?.lastTransitionTime, !time.isUnset { self.servingChangedAt = time.instant }
+        if let time = pod.status.condition(.ready)?.lastTransitionTime, !time.isUnset {
+            self.servingChangedAt = time.instant
+        }
         self.isReady = service.spec.publishNotReadyAddresses || (pod.isReady && !self.isTerminating)
         let isNamed = !pod.spec.hostname.isEmpty && pod.spec.subdomain == service.metadata.name
         self.hostname = isNamed ? pod.spec.hostname : nil
@@ -59,7 +61,7 @@ struct PodEndpoint: Hashable {
         let transport = port.protocol.isEmpty ? .tcp : port.protocol
         var number: Int32
         if port.targetPort.isString {
-            let sidecars = pod.spec.initContainers.filter { $0.restartPolicy == .always }
+            let sidecars = pod.spec.initContainers.filter(\.isSidecar)
             let named = (pod.spec.containers + sidecars).lazy.flatMap(\.ports).first { candidate in
                 candidate.name == port.targetPort.strVal
                     && (candidate.protocol.isEmpty ? .tcp : candidate.protocol) == transport

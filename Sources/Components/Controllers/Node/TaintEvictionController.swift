@@ -84,7 +84,7 @@ package struct TaintEvictionController: Controller {
         guard !taints.isEmpty else { return nil }
         // After a gap in observation, the node first gets a grace period to report.
         let vigilant = self.monitor.watchingSince(now: now) + self.monitor.options.monitorGracePeriod
-        let binding = pod.condition(.podScheduled)?.lastTransitionTime ?? pod.metadata.creationTimestamp
+        let binding = pod.status.condition(.podScheduled)?.lastTransitionTime ?? pod.metadata.creationTimestamp
         let arrival = binding.instant.happened(by: now)
         return taints.compactMap { taint -> Instant? in
             // Of several tolerations the first one counts.

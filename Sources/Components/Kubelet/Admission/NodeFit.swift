@@ -85,7 +85,7 @@ struct NodeFit {
     }
 
     private static func ports(of pod: CoreV1.Pod) -> [HostPort] {
-        let containers = pod.spec.containers + pod.spec.initContainers.filter(PodLifecycle.isSidecar)
+        let containers = pod.spec.containers + pod.spec.initContainers.filter(\.isSidecar)
         return containers.flatMap(\.ports).filter { $0.hostPort > 0 }.map { port in
             HostPort(
                 address: port.hostIP.isEmpty ? "0.0.0.0" : port.hostIP,

@@ -13,7 +13,7 @@ extension CoreV1.Pod {
         }
         var bytes = request(container)
         // A sidecar must not be killed before all the containers that it serves.
-        if PodLifecycle.isSidecar(container) { bytes = max(bytes, spec.containers.map(request).min() ?? 0) }
+        if container.isSidecar { bytes = max(bytes, spec.containers.map(request).min() ?? 0) }
         // The containers share equally what the pod requests beyond their own requests.
         if let whole = spec.resources?.requests["memory"]?.amount.value {
             let rest = Double(whole) - Double(PodResources.containerRequests(of: spec)["memory"]?.value ?? 0)

@@ -73,7 +73,7 @@ struct ContainerStops: Sendable {
 
     /// Returns the containers to stop next: first all that are not sidecars, then the sidecars in reverse start order.
     private static func nextToStop(among alive: [ObservedContainer], of desired: DesiredPod) -> [ObservedContainer] {
-        let sidecars = desired.initContainers.filter(PodLifecycle.isSidecar).map(\.name)
+        let sidecars = desired.initContainers.filter(\.isSidecar).map(\.name)
         let served = alive.filter { !sidecars.contains($0.name) }
         guard served.isEmpty else { return served }
         let last = sidecars.last { name in alive.contains { $0.name == name } }

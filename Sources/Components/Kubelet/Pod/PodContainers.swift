@@ -71,7 +71,7 @@ struct PodContainers: Sendable {
     /// Adds the containers that are new in the spec.
     private mutating func track(_ desired: DesiredPod) {
         for container in desired.initContainers {
-            self.track(container.name, as: container.restartPolicy == .always ? .sidecar : .initial)
+            self.track(container.name, as: container.isSidecar ? .sidecar : .initial)
         }
         for container in desired.containers { self.track(container.name, as: .main) }
         for container in desired.ephemeralContainers { self.track(container.name, as: .ephemeral) }

@@ -45,7 +45,7 @@ struct PodLifecycle {
         let isInitialized = self.isInitialized(in: sandboxID)
         for container in self.initContainers {
             let latest = self.observation.latest(container.name, in: sandboxID)
-            if Self.isSidecar(container) {
+            if container.isSidecar {
                 if latest?.state != .running { wanted.append(container) }
                 if !isInitialized, latest?.state != .running || !self.isStarted(container) {
                     return wanted
@@ -66,7 +66,7 @@ struct PodLifecycle {
         if self.containers.contains(where: { self.observation.latest($0.name, in: sandboxID) != nil }) { return true }
         return self.initContainers.allSatisfy { container in
             let latest = self.observation.latest(container.name, in: sandboxID)
-            if Self.isSidecar(container) {
+            if container.isSidecar {
                 return latest?.state == .running && self.isStarted(container)
             }
             return latest?.state == .exited && latest?.exitCode == 0
@@ -95,11 +95,8 @@ struct PodLifecycle {
         }
     }
 
-    /// True if an init container is a sidecar.
-    static func isSidecar(_ container: CoreV1.Container) -> Bool { container.restartPolicy == .always }
-
     /// The init containers that end before the others start.
     static func passing(_ spec: CoreV1.PodSpec) -> [CoreV1.Container] {
-        spec.initContainers.filter { !Self.isSidecar($0) }
+        spec.initContainers.filter { !$0.isSidecar }
     }
 }

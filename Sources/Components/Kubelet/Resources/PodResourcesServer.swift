@@ -54,7 +54,7 @@ struct PodResourcesServer: Sendable {
             $0.namespace = pod.metadata.namespace
             $0.name = pod.metadata.name
         }
-        for container in pod.spec.initContainers.filter(PodLifecycle.isSidecar) + pod.spec.containers {
+        for container in pod.spec.initContainers.filter(\.isSidecar) + pod.spec.containers {
             let assigned = ledger.assignments[DeviceLedger.Holder(uid: uid, container: container.name)] ?? [:]
             let cpus = self.resources.cpus?.exclusiveCPUs(of: container.name, in: uid)?.ids ?? []
             let uses = Dictionary(grouping: ClaimUse.all(of: container, in: pod), by: \.claim)

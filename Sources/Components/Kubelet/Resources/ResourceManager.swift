@@ -66,7 +66,7 @@ struct ResourceManager: Sendable {
     private func hints(for pod: CoreV1.Pod) -> [[TopologyHint]] {
         func most(_ amount: (CoreV1.Container) -> Int64) -> Int64 {
             let passing = PodLifecycle.passing(pod.spec).map(amount).max() ?? 0
-            let sidecars = pod.spec.initContainers.filter(PodLifecycle.isSidecar)
+            let sidecars = pod.spec.initContainers.filter(\.isSidecar)
             return max(passing, (sidecars + pod.spec.containers).map(amount).reduce(Int64(0)) { $0.plus($1) })
         }
         let names = Set((pod.spec.initContainers + pod.spec.containers).flatMap { $0.resources.limits.keys })

@@ -76,7 +76,7 @@ struct PodConditions {
     }
 
     private func sidecars(_ statuses: [CoreV1.ContainerStatus]) -> [CoreV1.ContainerStatus] {
-        let names = Set(self.pod.spec.initContainers.filter(PodLifecycle.isSidecar).map(\.name))
+        let names = Set(self.pod.spec.initContainers.filter(\.isSidecar).map(\.name))
         return statuses.filter { names.contains($0.name) }
     }
 

@@ -116,7 +116,7 @@ struct PodStatusBuilder {
         guard let container = self.initContainers.last, let last = status.initContainerStatuses.last else {
             return false
         }
-        return PodLifecycle.isSidecar(container) ? last.hasRun : last.state.terminated?.exitCode == 0
+        return container.isSidecar ? last.hasRun : last.state.terminated?.exitCode == 0
     }
 
     private func fillAddresses(_ status: inout CoreV1.PodStatus) {

@@ -37,7 +37,7 @@ struct PolicyPod: Hashable, Sendable {
         let isReady = status.conditions.contains { $0.type == .ready && $0.status == .true }
         self.standing = metadata.deletionTimestamp != nil ? .terminating : isReady ? .ready : .unready
         self.identity = Identity(namespace: metadata.namespace, labels: metadata.labels)
-        let sidecars = spec.initContainers.filter { $0.restartPolicy == .always }
+        let sidecars = spec.initContainers.filter(\.isSidecar)
         for port in (spec.containers + sidecars).flatMap(\.ports) where !port.name.isEmpty {
             guard let transport = PolicyPorts.Transport(api: port.protocol) else { continue }
             let name = PolicyPorts.Name(transport: transport, text: port.name)

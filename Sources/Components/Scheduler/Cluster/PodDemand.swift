@@ -56,7 +56,7 @@ struct PodDemand: Hashable, Sendable {
         requests.standard.pods = 1
         self.requests = requests
         self.scoredRequests = total(\.scored).standard
-        let sidecars = initContainers.filter { $0.restartPolicy == .always }
+        let sidecars = initContainers.filter(\.isSidecar)
         self.hostPorts = (containers + sidecars).flatMap(\.ports).filter { $0.hostPort > 0 }.map { port in
             HostPort(
                 address: port.hostIP.isEmpty ? "0.0.0.0" : port.hostIP,
@@ -79,7 +79,7 @@ struct PodDemand: Hashable, Sendable {
             self.scored = self.plain
             if list["cpu"] == nil { self.scored.standard.milliCPU = PodDemand.assumedMilliCPU }
             if list["memory"] == nil { self.scored.standard.memoryBytes = PodDemand.assumedMemoryBytes }
-            self.isSidecar = container.restartPolicy == .always
+            self.isSidecar = container.isSidecar
         }
     }
 

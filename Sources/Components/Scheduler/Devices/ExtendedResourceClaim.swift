@@ -57,7 +57,7 @@ struct ExtendedResourceClaim {
                 container: container.name,
                 request: "container-\(place)-request-\(requests.keys.count { $0 < resource })",
                 count: count,
-                isBrief: place < initial.count && container.restartPolicy != .always
+                isBrief: place < initial.count && !container.isSidecar
             )
         }
     }

@@ -19,7 +19,7 @@ package struct PodSummary: Hashable, Sendable {
 
     /// Sums a pod up.
     package init(_ pod: CoreV1.Pod) {
-        let sidecars = Set(pod.spec.initContainers.filter { $0.restartPolicy == .always }.map(\.name))
+        let sidecars = Set(pod.spec.initContainers.filter(\.isSidecar).map(\.name))
         self.reason = pod.status.reason.orDefault(pod.status.phase.rawValue)
         self.totalContainers = pod.spec.containers.count + sidecars.count
         let conditions = pod.status.conditions

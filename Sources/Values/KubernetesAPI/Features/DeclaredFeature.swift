@@ -26,7 +26,7 @@ package enum DeclaredFeature: String, CaseIterable, Sendable {
             resources.map { [$0.requests.mapValues(\.amount), $0.limits.mapValues(\.amount)] }
         }
         let resizesInitContainer = zip(old.initContainers, new.initContainers).contains { old, new in
-            old.restartPolicy != .always && amounts(old.resources) != amounts(new.resources)
+            !old.isSidecar && amounts(old.resources) != amounts(new.resources)
         }
         return (amounts(old.resources) != amounts(new.resources) ? [.podLevelResize] : [])
             + (resizesInitContainer ? [.initContainerResize] : [])

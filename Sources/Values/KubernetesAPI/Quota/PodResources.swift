@@ -44,7 +44,7 @@ package enum PodResources {
         let resized = Self.resizing(spec.containers, statuses: status.containerStatuses, of: pod)
         if !resized.isEmpty { Self.put(resized, into: &spec.containers) }
         let sidecars = Self.resizing(spec.initContainers, statuses: status.initContainerStatuses, of: pod)
-            .filter { $0.container.restartPolicy == .always }
+            .filter(\.container.isSidecar)
         if !sidecars.isEmpty { Self.put(sidecars, into: &spec.initContainers) }
         if let desired = spec.resources, let actual = status.resources {
             var held = Self.held(
@@ -123,7 +123,7 @@ package enum PodResources {
             for (name, own) in part(container.resources) {
                 let together = sidecars[name].map { $0 + own.amount } ?? own.amount
                 starting[name] = max(starting[name] ?? together, together)
-                if container.restartPolicy == .always { sidecars[name] = together }
+                if container.isSidecar { sidecars[name] = together }
             }
         }
         var running = sidecars
