@@ -37,5 +37,7 @@ extension RuntimeConfiguration {
         return types.filter { !NetworkTemplate.plugins.contains($0) && self.lacks(plugin: $0) }
     }
 
-    private func lacks(plugin: String) -> Bool { !self.pluginDirectories.contains { Files.exists("\($0)/\(plugin)") } }
+    private func lacks(plugin: String) -> Bool {
+        NetworkPlugins(directories: self.pluginDirectories).program(of: plugin) == nil
+    }
 }

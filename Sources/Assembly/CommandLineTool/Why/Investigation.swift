@@ -153,10 +153,10 @@ struct Investigation {
                 )
             }
         }
-        let awaitsDiscovery = object.condition("NamespaceDeletionDiscoveryFailure")?.status == .true
-        if awaitsDiscovery || object.metadata.finalizers.contains("orphan") {
+        let discoveryFailure = object.condition("NamespaceDeletionDiscoveryFailure")
+        if discoveryFailure?.status == .true || object.metadata.finalizers.contains("orphan") {
             // Kubernetes also waits for the metrics APIs, and then names them in its condition.
-            let named = object.condition("NamespaceDeletionDiscoveryFailure")?.message ?? ""
+            let named = discoveryFailure?.message ?? ""
             let services = (await self.evidence.list("apiservices") ?? []).filter { service in
                 let group = APIRegistrationV1.APIService(viewing: service.json).spec.group
                 return named.contains(" \(group)/") || !APIRegistrationV1.APIService.metricsGroups.contains(group)

@@ -101,7 +101,10 @@ package struct GarbageCollector: Controller {
         var waiting = Reconciliation()
         waiting.requeue(at: now + Self.silencePeriod)
         guard world.silentAPIs(having: \.isWatchable).isEmpty else { return waiting }
-        let orphaning = Reconciliation(self.orphanDependents(of: node, world))
+        let owner = node.metadata.uid
+        let dependents = self.graph.dependents(of: owner, world)
+        let releases = dependents.map { dependent in Self.withoutOwners(dependent) { $0.uid == owner } }
+        let orphaning = Reconciliation(releases + [Self.withoutFinalizer(node, Self.orphan)])
         let namespace = node.metadata.namespace.nonEmpty
         let failing = world.failing
         let doubtful = world.customResources.filter {
@@ -116,8 +119,7 @@ package struct GarbageCollector: Controller {
         }
         let names = doubtful.map { "\($0.resource.groupResource)" }.joined(separator: ", ")
         waiting.warning = "its dependents cannot be orphaned until these can be listed: \(names)"
-        let owner = node.metadata.uid
-        let known = Set(self.graph.dependents(of: owner, world).map(\.metadata.uid))
+        let known = Set(dependents.map(\.metadata.uid))
         return Reconciliation(asking: lists) { [waiting] answers in
             let areKnown = answers.allSatisfy { Self.dependents(of: owner, in: $0)?.isSubset(of: known) == true }
             return areKnown ? orphaning : waiting
@@ -216,14 +218,6 @@ package struct GarbageCollector: Controller {
             return [Self.withoutFinalizer(node, Self.foreground)]
         }
         return blocking.filter { !$0.metadata.isDeleting }.flatMap { self.collect($0, world) }
-    }
-
-    /// Carries out orphan deletion: removes the dependents' references to the owner, and then the owner's finalizer.
-    private func orphanDependents(of node: OwnerGraph.Node, _ world: borrowing World) -> [Write] {
-        let uid = node.metadata.uid
-        return self.graph.dependents(of: uid, world).map { dependent in
-            Self.withoutOwners(dependent) { $0.uid == uid }
-        } + [Self.withoutFinalizer(node, Self.orphan)]
     }
 
     private static func withoutOwners(

@@ -70,6 +70,11 @@ struct NetworkPlugins: Sendable {
         return ignored
     }
 
+    /// Returns the path of a plugin's program; nil if it is not installed. Blocks.
+    func program(of type: String) -> String? {
+        type.contains("/") ? nil : self.directories.map { "\($0)/\(type)" }.first(where: Files.exists)
+    }
+
     /// Reports a failure of `BuiltInBridge` as one of the plugin that it stands in for.
     private static func inProcess<Result>(_ command: String, _ body: () throws -> Result) throws -> Result {
         do {
@@ -100,8 +105,7 @@ struct NetworkPlugins: Sendable {
         previous: JSONValue?
     ) throws -> [UInt8] {
         let type = Self.type(plugin)
-        guard !type.contains("/"), let path = self.directories.map({ "\($0)/\(type)" }).first(where: Files.exists)
-        else {
+        guard let path = self.program(of: type) else {
             throw RuntimeError(
                 .failedPrecondition,
                 "CNI plugin \(type) is not in \(self.directories.joined(separator: ":"))"

@@ -1,8 +1,8 @@
 """A webhook on port 18443 that fails every review. Its arguments are a certificate and a key."""
 
 import http.server
-import ssl
-import sys
+
+import tls_server
 
 
 class Handler(http.server.BaseHTTPRequestHandler):
@@ -13,8 +13,4 @@ class Handler(http.server.BaseHTTPRequestHandler):
         self.send_error(500)
 
 
-server = http.server.ThreadingHTTPServer(("", 18443), Handler)
-tls = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
-tls.load_cert_chain(*sys.argv[1:])
-server.socket = tls.wrap_socket(server.socket, server_side=True)
-server.serve_forever()
+tls_server.serve(Handler)

@@ -4,10 +4,10 @@ import http.server
 import json
 import os
 import queue
-import ssl
-import sys
 import urllib.parse
 import uuid
+
+import tls_server
 
 KINDS = {
     "notes": ("Note", ["create", "delete", "deletecollection", "get", "list", "patch", "watch"]),
@@ -127,8 +127,4 @@ class Handler(http.server.BaseHTTPRequestHandler):
     do_GET = do_POST = do_PUT = do_PATCH = do_DELETE = serve
 
 
-server = http.server.ThreadingHTTPServer(("", 18443), Handler)
-tls = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
-tls.load_cert_chain(*sys.argv[1:])
-server.socket = tls.wrap_socket(server.socket, server_side=True)
-server.serve_forever()
+tls_server.serve(Handler)

@@ -49,7 +49,11 @@ struct WebhookServices: Sendable {
     /// It asks `OPTIONS *` (RFC 9110 §9.3.7), which Go's servers answer without troubling the webhook's handler.
     func fault(of target: Target) async -> String? {
         do {
-            if let service = target.service, try await self.isAsleep(service) { return nil }
+            if let reference = target.service, let service = try await self.proxiedService(reference) {
+                // A connection would wake it.
+                guard service.metadata.annotations[CoreV1.Service.wakeAnnotation] == nil else { return nil }
+                try await self.requireEndpoint(behind: reference.port ?? 443, of: service)
+            }
             var peer = try await self.peer(target)
             peer.url.path = "*"
             _ = try await self.stored.servers.send("OPTIONS", peer, timeout: Self.checkTimeout)
@@ -61,18 +65,25 @@ struct WebhookServices: Sendable {
         }
     }
 
-    /// True if a connection would wake the Service.
-    /// - Throws: `StatusError` if it lacks the port or a ready endpoint, which says more than a refused connection.
-    private func isAsleep(_ reference: Target.Service) async throws -> Bool {
-        let namespace = reference.namespace
-        let name = reference.name
-        guard let service = try await self.stored.find(CoreV1.Service.self, namespace: namespace, name: name),
-            service.spec.type != .externalName
-        else { return false }
-        if service.metadata.annotations[CoreV1.Service.wakeAnnotation] != nil { return true }
-        let port = try ServiceEndpoints.port(reference.port ?? 443, of: service)
-        _ = try await ServiceEndpoints(stored: self.stored).choose(namespace: namespace, name: name, port: port.name)
-        return false
+    /// Returns nil if the Service does not exist, or only names another host.
+    private func proxiedService(_ reference: Target.Service) async throws -> CoreV1.Service? {
+        let service = try await self.stored.find(
+            CoreV1.Service.self,
+            namespace: reference.namespace,
+            name: reference.name
+        )
+        return service?.spec.type == .externalName ? nil : service
+    }
+
+    /// Throws `StatusError` if a Service lacks the port or a ready endpoint, which says more than a refused connection.
+    private func requireEndpoint(behind number: Int32, of service: CoreV1.Service) async throws {
+        let port = try ServiceEndpoints.port(number, of: service)
+        let endpoints = ServiceEndpoints(stored: self.stored)
+        _ = try await endpoints.choose(
+            namespace: service.metadata.namespace,
+            name: service.metadata.name,
+            port: port.name
+        )
     }
 
     private static func cause(_ error: any Error) -> String {
