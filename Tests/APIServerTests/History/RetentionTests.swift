@@ -93,7 +93,7 @@ struct RetentionTests {
         try await scene.clock.waitForSleeper()
         _ = try await store.put(Scene.key, [2])
         #expect(try await scene.store.get(Scene.key).value?.value == [2])
-        scene.history.grownBytes.store(0, ordering: .relaxed)
+        await scene.history.growth.awaitNextCompaction(atMost: .zero)
         scene.clock.advance(by: .seconds(1))
         _ = try await held
         #expect(try await scene.store.get(Scene.key).value?.value == large)

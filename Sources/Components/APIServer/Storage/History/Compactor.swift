@@ -26,9 +26,8 @@ struct Compactor: Sendable {
         if self.history.isOn { await self.attempt { try await self.resume() } }
         var previous: Int64?
         while true {
-            await self.history.growth.wait(atMost: Self.interval, on: self.clock)
+            await self.history.growth.awaitNextCompaction(atMost: Self.interval)
             if Task.isCancelled { return }
-            self.history.grownBytes.store(0, ordering: .relaxed)
             await self.attempt {
                 let current = try await self.store.currentRevision()
                 self.history.mark(current)

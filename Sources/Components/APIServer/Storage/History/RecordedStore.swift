@@ -31,7 +31,7 @@ struct RecordedStore: StoreLayer {
     }
 
     func put(_ key: [UInt8], _ value: [UInt8], expectedModRevision: Int64?, lease: Int64) async throws -> PutOutcome {
-        try await self.history.awaitCompactor(beforeWriting: value.count)
+        try await self.history.growth.awaitCompactor(beforeWriting: value.count)
         let outcome = try await self.base.put(key, value, expectedModRevision: expectedModRevision, lease: lease)
         if case .stored(let revision) = outcome { self.history.record(key, revision: revision, written: value.count) }
         return outcome

@@ -29,10 +29,6 @@ final class StoreHistory: Sendable {
     private static let unwrittenMax = 256
     /// The size of a record in the store and of its journal entry, apart from the key and the value.
     private static let overheadBytes = 192
-    /// The size from which a write waits for the compactor. Smaller ones, such as Leases and statuses, never do.
-    private static let largeBytes = 16 << 10
-    private static let waitMax = Duration.seconds(10)
-    private static let waitInterval = Duration.milliseconds(20)
 
     private struct State {
         var unwritten: [JournalSegment] = []
@@ -48,10 +44,7 @@ final class StoreHistory: Sendable {
     let retention: HistoryRetention
     /// The revision below which ordinary lists and watches are refused, as if the store were compacted there.
     let horizon = Atomic<Int64>(0)
-    /// It is signalled when `grownBytes` passes `HistoryRetention.growthBytesMax`.
-    let growth = WakeupSignal()
-    /// The size of this server's writes since the last compaction began.
-    let grownBytes = Atomic<Int64>(0)
+    let growth: StoreGrowth
     private let encryption: EncryptionAtRest?
     private let serverID: String
     private let clock: any WallClock
@@ -73,6 +66,7 @@ final class StoreHistory: Sendable {
         self.archive = VersionArchive(store: store)
         self.encryption = encryption
         self.retention = retention
+        self.growth = StoreGrowth(bytesMax: retention.growthBytesMax, clock: clock)
         self.serverID = serverID
         self.clock = clock
         self.logger = logger
@@ -81,23 +75,11 @@ final class StoreHistory: Sendable {
     /// False if nothing is retained. The journal of an earlier run then expires, and no new one is written.
     var isOn: Bool { self.retention.duration > .zero }
 
-    /// Holds up a large write while the compactor is far behind. Otherwise a quick writer would fill the store with old
-    /// versions during a single pass.
-    func awaitCompactor(beforeWriting bytes: Int) async throws {
-        guard bytes >= Self.largeBytes, self.isCompactorBehind else { return }
-        _ = try await becomesTrue(within: Self.waitMax, every: Self.waitInterval, clock: self.clock) {
-            !self.isCompactorBehind
-        }
-    }
-
-    private var isCompactorBehind: Bool { self.grownBytes.load(ordering: .relaxed) / 2 > self.retention.growthBytesMax }
-
     /// Records a write that the store has acknowledged.
     /// - Parameter written: the size of the new value. The sum of these bounds the store's growth since a revision.
     func record(_ key: [UInt8], revision: Int64, written: Int) {
         let bytes = Int64(written + 2 * key.count + Self.overheadBytes)
-        let grown = self.grownBytes.wrappingAdd(bytes, ordering: .relaxed)
-        if (grown.oldValue..<grown.newValue).contains(self.retention.growthBytesMax) { self.growth.signal() }
+        self.growth.add(bytes: bytes)
         guard self.isOn else { return }
         guard key.count <= Self.keyBytesMax, !Self.renewed.contains(where: { key.starts(with: $0.utf8) }) else {
             return self.count(bytes: bytes)
