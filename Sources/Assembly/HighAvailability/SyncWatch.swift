@@ -14,14 +14,14 @@ package struct SyncWatch: Sendable {
     /// Runs until the task is cancelled.
     package func run(clock: any WallClock) async throws {
         let record = FindingRecord(self.layout, .syncs)
-        var former = self.member.syncPace
+        var former: SyncPace?
         while true {
-            try await clock.tick(every: LoopTable.interval)
             let pace = self.member.syncPace
-            let hangs = pace.pendingWrite != nil && pace.pendingWrite == former.pendingWrite
+            let hangs = pace.pendingWrite != nil && pace.pendingWrite == former?.pendingWrite
             Loop.setObstacle(to: "sync", hangs ? "it waits for the disk of \(self.layout.store)" : nil)
             record.write(pace.slowness.map { [self.finding($0)] } ?? [])
             former = pace
+            try await clock.tick(every: LoopTable.interval)
         }
     }
 

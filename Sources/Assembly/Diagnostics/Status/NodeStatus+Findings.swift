@@ -19,8 +19,8 @@ extension NodeStatus {
     /// - Parameter reported: the components' own findings, which may explain why pods are stuck.
     func findings(including reported: [Finding] = []) -> [Finding] {
         self.host.findings + self.unheardFindings + self.clockFindings + self.certificateFindings + self.diskFindings
-            + self.storeFindings + self.componentFindings + self.nodeFindings + reported + self.podFindings
-            + self.loopFindings + (self.trials ?? []).flatMap(\.findings) + self.recordFindings
+            + self.storeFindings + self.supervisorFindings + self.componentFindings + self.nodeFindings + reported
+            + self.podFindings + self.loopFindings + (self.trials ?? []).flatMap(\.findings) + self.recordFindings
     }
 
     /// True if the API says that this node is ready.
@@ -41,6 +41,16 @@ extension NodeStatus {
                 steps: [.wait("mend any other findings first, and see `martlet logs`; if it lasts, " + restart)]
             )
         }
+    }
+
+    private var supervisorFindings: [Finding] {
+        if let pid = self.process, self.isSupervisorStopped == true {
+            let what = "the supervisor is stopped, so nothing is restarted and no stuck loop is reported"
+            return [Finding(.componentUnhealthy, what, steps: [.run("kill -CONT \(pid)")])]
+        }
+        guard let path = self.damagedLoopRecord else { return [] }
+        let step = RemedyStep.run("rm \(path)")
+        return [Finding(.trialFailed, "the loops cannot be checked", cause: "their record is damaged", steps: [step])]
     }
 
     private var diskFindings: [Finding] {

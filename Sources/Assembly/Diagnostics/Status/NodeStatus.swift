@@ -47,6 +47,8 @@ struct NodeStatus: Codable, Sendable {
     var time: Int64
     /// The PID of the supervisor; nil if the node is stopped.
     var process: Int32?
+    /// True if a signal has stopped the supervisor; nil if the node is stopped.
+    var isSupervisorStopped: Bool?
     var startedAt: Int64?
     var components: [ComponentHealth] = []
     /// The reason why the API does not serve; nil if it does.
@@ -87,8 +89,10 @@ struct NodeStatus: Codable, Sendable {
     var pods: [Pod]?
     /// Nil if the node is stopped.
     var stuckPods: [StuckPod]?
-    /// Nil if the node is stopped.
+    /// Nil if the node is stopped, or their record is damaged.
     var loops: [LoopHealth]?
+    /// The path of the loops' record, if it cannot be read.
+    var damagedLoopRecord: String?
     /// The things that were tried; nil unless the API serves and the node is ready.
     var trials: [Trial]?
     /// The facts that the commands in remedies are made of.

@@ -71,11 +71,12 @@ package struct StatusSurvey: Sendable {
         self.addRecords(to: &status)
         if let process = status.process {
             status.startedAt = (try? FileStatus(self.node.layout.pidFile)).map { Int64($0.modifiedSeconds) }
+            status.isSupervisorStopped = ProcessTree.isStopped(process)
             status.components = self.components(of: process)
             status.stuckPods = StuckPodRecord(self.node.layout).read()
             status.publishedPorts = PublicationRecord.read(self.node.layout)?.entries
             await self.addAnswers(to: &status)
-            status.loops = LoopRecord(self.node.layout).loops
+            self.addLoops(to: &status)
             status.trials = await self.trials(after: status)
         } else {
             status.pods = self.pods(try? await self.node.inventory())
@@ -86,13 +87,12 @@ package struct StatusSurvey: Sendable {
             + ImageArchives(directory: self.node.layout.images).findings
         let reported = FindingRecord.Topic.running.flatMap { FindingRecord(self.node.layout, $0).findings }
         let ofFiles = isRunning ? self.options.components.flatMap { $0.findings(self.options) } : []
-        let ofSupervisor = status.process.map(self.findings(aboutSupervisor:)) ?? []
         let refusals = await preflight + obstacles
         // The remedy of an obstacle ends with a start, which by itself would only fail again.
         let hasRemedy = await !obstacles.isEmpty
         let findings = status.findings(including: await ofComponents.compactMap(\.self).flatMap(\.self) + ofFiles)
         status.attention =
-            refusals + findings.filter { $0.kind != .stopped || !hasRemedy } + reported + files + ofSupervisor
+            refusals + findings.filter { $0.kind != .stopped || !hasRemedy } + reported + files
         let isUnchecked = await ofComponents.contains(nil) || status.trials == nil
         if status.attention.isEmpty, isUnchecked { status.attention = [Self.unchecked] }
         return status
@@ -230,15 +230,10 @@ package struct StatusSurvey: Sendable {
         return await probed.compactMap(\.self).first
     }
 
-    private func findings(aboutSupervisor pid: Int32) -> [Finding] {
-        if ProcessTree.isStopped(pid) {
-            let what = "the supervisor is stopped, so nothing is restarted and no stuck loop is reported"
-            return [Finding(.componentUnhealthy, what, steps: [.run("kill -CONT \(pid)")])]
-        }
+    private func addLoops(to status: inout NodeStatus) {
         let record = LoopRecord(self.node.layout)
-        guard record.isDamaged else { return [] }
-        let step = RemedyStep.run("rm \(record.path)")
-        return [Finding(.trialFailed, "the loops cannot be checked", cause: "their record is damaged", steps: [step])]
+        status.loops = try? record.read()
+        if status.loops == nil { status.damagedLoopRecord = record.path }
     }
 
     private func components(of supervisor: Int32) -> [ComponentHealth] {

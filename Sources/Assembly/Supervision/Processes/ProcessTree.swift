@@ -25,7 +25,7 @@ package enum ProcessTree {
     }
 
     /// True if a signal has stopped the process.
-    package static func isStopped(_ pid: Int32) -> Bool { Self.all.contains { $0.pid == pid && $0.isStopped } }
+    package static func isStopped(_ pid: Int32) -> Bool { Self.entry(of: pid)?.isStopped == true }
 
     /// Returns the given processes together with all their descendants.
     package static func families(of pids: [Int32]) -> Set<Int32> {
