@@ -60,6 +60,15 @@ struct GatewayAddressTests {
         #expect(services.flatMap(\.ports).allSatisfy { $0.protocol == .tcp })
     }
 
+    @Test mutating func theAddressIsNotSaidToBeThatOfAMissingService() throws {
+        let wish = "gatewayClassName: martlet, infrastructure: {annotations: {martlet.io/visibility: cluster-local}}"
+        try self.scene.add(.gateway, "dns", "\(wish), listeners: [{name: dns, port: 53, protocol: UDP}]")
+        try self.scene.add(.gateway, "web", "\(wish), listeners: [\(Self.http)]")
+        let statuses = try self.scene.settle().statuses
+        #expect(statuses["dns"]?.text.contains("no address until the Gateway has its Service dns-martlet") == true)
+        #expect(statuses["web"]?.text.contains("the address is that of the Service web-martlet") == true)
+    }
+
     @Test mutating func somebodyElsesServiceIsLeftAlone() throws {
         try self.scene.add(CoreV1.Service.self, "metadata: {name: web-martlet, namespace: default}")
         try self.scene.add(.gateway, "web", "\(Self.own), listeners: [\(Self.http)]")

@@ -81,11 +81,14 @@ struct GatewayService {
             self.isPrivate
             ? ", a ClusterIP; its node ports serve only pods and nodes"
             : ", a ClusterIP; from outside, use its node ports, or give the cluster a --load-balancer-pool"
+        let name = self.proxy.key.name
+        let source = "the address is that of the Service \(name)" + (isInternal ? advice : "")
+        let lack = "there is no address until the Gateway has its Service \(name)"
         return .init(
             type: Self.ownAddressCondition,
             isTrue: true,
             reason: isInternal ? "ClusterIP" : "LoadBalancer",
-            message: "the address is that of the Service \(self.proxy.key.name)" + (isInternal ? advice : "")
+            message: self.proxy.current == nil ? lack : source
         )
     }
 
