@@ -16,16 +16,20 @@ import Testing
         return String(decoding: output, as: UTF8.self)
     }
 
-    @Test func aLinkInThePlaceOfALogIsNotFollowed() throws {
+    @Test(arguments: ["pod", "pod/main", "pod/main/0.log"])
+    func aLinkInThePlaceOfALogOrItsDirectoriesIsNotFollowed(_ place: String) throws {
         let directory = "/tmp/martlet-log-\(UInt32.random(in: 0...UInt32.max))"
-        try Files.makeDirectories(directory)
         defer { try? Files.removeTree(directory) }
-        let log = try LogFile(path: directory + "/0.log")
-        try Files.write([], to: directory + "/canary")
-        try Files.rename(directory + "/0.log", to: directory + "/former")
-        try Files.replaceLink(directory + "/0.log", with: directory + "/canary")
+        for tree in ["disk", "canary"] { try Files.makeDirectories("\(directory)/\(tree)/pod/main") }
+        let canary = directory + "/canary/pod/main/0.log"
+        try Files.write([], to: canary)
+        try Files.replaceLink(directory + "/logs", with: directory + "/disk")
+        let log = try LogFile(path: directory + "/logs/pod/main/0.log")
+        try Files.rename("\(directory)/disk/pod/main/0.log", to: directory + "/former")
+        try Files.removeTree("\(directory)/disk/\(place)")
+        try Files.replaceLink("\(directory)/disk/\(place)", with: "\(directory)/canary/\(place)")
         log.write([1])
-        #expect(try Files.read(directory + "/canary") == [] && Files.read(directory + "/former") == [1])
+        #expect(try Files.read(canary) == [] && Files.read(directory + "/former") == [1])
     }
 
     @Test(

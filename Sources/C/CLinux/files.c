@@ -15,17 +15,20 @@
 #include <sys/xattr.h>
 #include <unistd.h>
 
+enum { open_attempts_max = 128 };
+
 static int open_resolving(int directory, const char *path, int flags, unsigned mode, uint64_t resolve) {
     struct open_how how;
     memset(&how, 0, sizeof how);
     how.flags = (uint64_t)(flags | O_CLOEXEC);
     how.mode = mode;
     how.resolve = resolve;
-    for (;;) {
+    for (int attempt = 1;; attempt++) {
         long result = syscall(SYS_openat2, directory, path, &how, sizeof how);
         if (result >= 0) return (int)result;
-        /* EAGAIN: a rename raced with the walk, so the kernel could not prove that it stayed inside. */
-        if (errno != EAGAIN && errno != EINTR) return -errno;
+        /* EAGAIN: a rename raced with the walk, so the kernel could not prove that it stayed inside. With O_NONBLOCK
+           it also means that the file has a lease, which may last. */
+        if ((errno != EAGAIN && errno != EINTR) || attempt == open_attempts_max) return -errno;
     }
 }
 

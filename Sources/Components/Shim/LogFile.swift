@@ -6,6 +6,10 @@ internal import Linux
 /// reopened if the file has moved; the shim needs no notification. On a full disk whole entries are dropped, because
 /// the container must neither stop nor wait for its log, and the next entry must begin on a line of its own.
 final class LogFile {
+    /// The number of names at the end of the path that must not be links: the pod's directory, the container's, and the
+    /// file. An operator may link the directory of all logs to another disk.
+    private static let confinedNames = 3
+
     private let path: String
     private var file: Descriptor?
     private var identity: (device: UInt64, inode: UInt64)?
@@ -17,9 +21,12 @@ final class LogFile {
     }
 
     private func open() throws(SyscallError) {
-        // A pod that mounts the logs can put a link or a named pipe in the file's place.
-        let flags: OpenFlags = [.writeOnly, .create, .append, .noFollow, .nonblocking]
-        let file = try Descriptor(path: self.path, flags, mode: 0o640)
+        // A pod that mounts the logs can put a link in the place of any of them, or a named pipe in the file's.
+        let names = self.path.split(separator: "/")
+        let start = self.path.hasPrefix("/") ? "/" : "./"
+        let logs = try ConfinedDirectory(existing: start + names.dropLast(Self.confinedNames).joined(separator: "/"))
+        let confined = names.suffix(Self.confinedNames).joined(separator: "/")
+        let file = try logs.open(confined, [.writeOnly, .create, .append, .nonblocking], mode: 0o640)
         self.file = file
         self.identity = Files.identity(of: file)
     }

@@ -14,6 +14,11 @@ package struct ConfinedDirectory: Sendable {
     /// Opens a directory whose own path is trusted, and creates it and those above it if they are missing.
     package init(creating path: String, mode: UInt32 = 0o755) throws(SyscallError) {
         try Files.makeDirectories(path, mode: mode)
+        try self.init(existing: path)
+    }
+
+    /// Opens a directory whose own path is trusted.
+    package init(existing path: String) throws(SyscallError) {
         self.init(path, try Descriptor(path: path, [.directory]))
     }
 
@@ -28,6 +33,12 @@ package struct ConfinedDirectory: Sendable {
     @discardableResult
     package func makeDirectory(_ path: String, mode: UInt32 = 0o755) throws(SyscallError) -> ConfinedDirectory {
         try self.descend(try self.names(path), mode: mode)
+    }
+
+    /// Opens a file by its relative path. `mode` is that of a file which is created.
+    package func open(_ path: String, _ flags: OpenFlags, mode: UInt32 = 0) throws(SyscallError) -> Descriptor {
+        let number = martlet_open_beneath(self.descriptor.number, path, flags.rawValue, mode)
+        return Descriptor(takingOwnership: try checked(number, call: "openat2", object: "\(self.path)/\(path)"))
     }
 
     /// Creates or overwrites a file, in place, with exactly this mode. Missing directories above it are created.
@@ -90,11 +101,6 @@ package struct ConfinedDirectory: Sendable {
             directory = ConfinedDirectory(path, try directory.open(name, [.directory]))
         }
         return directory
-    }
-
-    private func open(_ name: String, _ flags: OpenFlags, mode: UInt32 = 0) throws(SyscallError) -> Descriptor {
-        let number = martlet_open_beneath(self.descriptor.number, name, flags.rawValue, mode)
-        return Descriptor(takingOwnership: try checked(number, call: "openat2", object: "\(self.path)/\(name)"))
     }
 
     private static func setAccess(of file: Descriptor, _ path: String, mode: UInt32, user: UInt32?, group: UInt32?)
