@@ -54,6 +54,7 @@ package final class Scheduler: Sendable {
     private let wakeup = WakeupSignal()
     private let runningSteps = Atomic(0)
     private let machine: Mutex<SchedulerMachine>
+    private let outage = Mutex(SchedulerOutage())
     private let metrics: SchedulerMetrics
 
     /// A scheduler; nothing runs yet.
@@ -262,6 +263,7 @@ package final class Scheduler: Sendable {
         await self.informers.waitForSync()
         await withDiscardingTaskGroup { group in
             while !Task.isCancelled {
+                self.reportOutage()
                 guard self.runningSteps.load(ordering: .relaxed) < Self.stepsMax else {
                     await self.wakeup.wait()
                     continue
@@ -272,6 +274,7 @@ package final class Scheduler: Sendable {
                 case .idle: await self.wakeup.wait()
                 case let step:
                     Loop.advance()
+                    self.outage.withLock { $0.begin(step) }
                     self.runningSteps.add(1, ordering: .relaxed)
                     group.addTask {
                         await self.carryOut(step, extenders)
@@ -282,6 +285,15 @@ package final class Scheduler: Sendable {
             }
             group.cancelAll()
         }
+    }
+
+    /// Holds the loop up for as long as a pod waits because of an outage.
+    private func reportOutage() {
+        let cause = self.outage.withLock { outage in
+            outage.forget { key in self.machine.withLock { $0.queue.pod(key) == nil } }
+            return outage.cause
+        }
+        Loop.setObstacle(to: "schedule", cause)
     }
 
     private func step(now: Instant) -> SchedulerMachine.Step {
@@ -316,7 +328,13 @@ package final class Scheduler: Sendable {
         case .releaseClaim(let release): await self.write(release)
         case .consultExtenders(let pod, let nodes):
             let answer: Result<ExtenderVerdict, ExtenderError>
-            do { answer = .success(try await extenders.judge(nodes, for: pod)) } catch { answer = .failure(error) }
+            do {
+                answer = .success(try await extenders.judge(nodes, for: pod))
+                self.outage.withLock { $0.extenders.wrote() }
+            } catch {
+                answer = .failure(error)
+                self.outage.withLock { $0.extenders.failed(to: "ask the extenders about", pod.key, error: error) }
+            }
             self.update { $0.extendersAnswered(answer, now: $1) }
         case .vetPreemption(let pod, let diagnosis):
             let vetted = await extenders.vetted(diagnosis, for: pod)
@@ -349,6 +367,7 @@ package final class Scheduler: Sendable {
         let attempt = self.attempt(of: pod)
         do {
             if try await !extenders.bind(pod, to: node) { try await self.createBinding(of: pod, to: node) }
+            self.outage.withLock { $0.bindings.wrote() }
             self.count(attempt, of: pod, as: .scheduled)
             self.configuration.logger.succeeded(to: "bind pod", "\(pod.key)")
             let message = "Successfully assigned \(pod.key) to \(node)"
@@ -368,6 +387,7 @@ package final class Scheduler: Sendable {
             } else {
                 self.configuration.logger.failed(to: "bind pod", "\(pod.key)", cause: message)
             }
+            self.outage.withLock { $0.bindings.failed(to: "bind", pod.key, error: error) }
             self.update { $0.bindingFailed(of: pod, message: isGone ? nil : message, now: $1) }
         }
     }

@@ -154,7 +154,7 @@ final class ControllerRunner<C: Controller>: Sendable {
             self.finish(key, decidedAt: now, requeueAt: decision.requeueAt, failed: false)
         } catch {
             self.logger.failed(to: "reconcile", "\(key)", cause: error, logAfter: self.logDelay(for: error, decision))
-            self.outage.withLock { $0.failed(key, error: error) }
+            self.outage.withLock { $0.failed(to: "reconcile", key, error: error) }
             self.finish(key, decidedAt: now, requeueAt: decision.requeueAt, failed: true)
         }
     }

@@ -18,10 +18,12 @@ struct ExtenderVerdict: Sendable {
 }
 
 /// A failed call to an extender, or an error that it reported.
-struct ExtenderError: Error, CustomStringConvertible {
+struct ExtenderError: PossibleOutage, CustomStringConvertible {
     static let malformed = ExtenderError(description: "the extender's answer does not have the shape of its type")
 
     let description: String
+    /// True if the call itself has failed. An error that the extender gives in its answer concerns only the pod.
+    var isOutage = false
 }
 
 /// The calls to scheduler extenders (`k8s.io/kube-scheduler/extender/v1`), each within its timeout.
@@ -191,9 +193,12 @@ extension Extenders {
             if response.status == 200 { return try JSONParser.parse(Array(bytes.readableBytesView)) }
             status = response.status
         } catch {
-            throw ExtenderError(description: "Post \"\(url)\": \(error)")
+            throw ExtenderError(description: "Post \"\(url)\": \(error)", isOutage: true)
         }
-        throw ExtenderError(description: "failed \(verb) with extender at URL \(url), code \(status)")
+        throw ExtenderError(
+            description: "failed \(verb) with extender at URL \(url), code \(status)",
+            isOutage: status >= 500
+        )
     }
 }
 

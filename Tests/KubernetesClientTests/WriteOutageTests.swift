@@ -1,7 +1,7 @@
 import KubernetesAPI
 import Testing
 
-@testable import ControllerRuntime
+@testable import KubernetesClient
 
 struct WriteOutageTests {
     private let failure = StatusError(.internalError, "the disk is on fire")
@@ -9,14 +9,14 @@ struct WriteOutageTests {
     @Test(arguments: [StatusError(.forbidden, "exceeded quota"), StatusError(.unset, "a webhook denies it", code: 500)])
     func aRefusalIsNoOutage(refusal: StatusError) {
         var outage = WriteOutage<String>()
-        outage.failed("a", error: refusal)
+        outage.failed(to: "reconcile", "a", error: refusal)
         #expect(outage.cause == nil)
     }
 
     @Test func anOutageLastsUntilAWriteSucceeds() {
         var outage = WriteOutage<String>()
-        outage.failed("a", error: self.failure)
-        outage.failed("b", error: self.failure)
+        outage.failed(to: "reconcile", "a", error: self.failure)
+        outage.failed(to: "reconcile", "b", error: self.failure)
         outage.succeeded("c")
         #expect(outage.key == "a" && outage.cause?.contains("on fire") == true)
         outage.wrote()
@@ -25,7 +25,7 @@ struct WriteOutageTests {
 
     @Test func anOutageEndsWhenItsKeyHasNothingLeftToDo() {
         var outage = WriteOutage<String>()
-        outage.failed("a", error: self.failure)
+        outage.failed(to: "reconcile", "a", error: self.failure)
         outage.succeeded("a")
         #expect(outage.cause == nil)
     }
