@@ -101,6 +101,19 @@ extension ExtremeObjects {
         \(Self.pod)
         """
 
+    /// A Service at the nodes' addresses and its slice, with the lists that the proxy, DNS and the ingress read.
+    package static let balancer = """
+        {apiVersion: v1, kind: Service, metadata: {name: web, labels: {a: b}, annotations: {a: b}},
+         spec: {type: LoadBalancer, clusterIP: 10.96.0.7, clusterIPs: [10.96.0.7], externalIPs: [192.0.2.9],
+           loadBalancerSourceRanges: [192.0.2.0/24], ports: [{name: web, port: 80}]},
+         status: {loadBalancer: {ingress: [{ip: 192.0.2.1}]}, conditions: [{type: martlet.io/NodeAddresses,
+           status: "True", reason: Assigned, message: a, lastTransitionTime: "2026-01-01T00:00:00Z"}]}}
+        ---
+        {apiVersion: discovery.k8s.io/v1, kind: EndpointSlice, addressType: IPv4,
+         metadata: {name: web-1, labels: {kubernetes.io/service-name: web}}, ports: [{name: web, port: 8080}],
+         endpoints: [{addresses: [10.244.0.2], hints: {forZones: [{name: a}]}}]}
+        """
+
     private static func node(_ name: String) -> String {
         """
         apiVersion: v1

@@ -1,5 +1,5 @@
 internal import Core
-internal import KubernetesAPI
+package import KubernetesAPI
 package import Testing
 package import Wire
 
@@ -187,5 +187,19 @@ extension Trait where Self == ConditionTrait {
     /// Marks a test that counts something for its whole process, so that no other test may run beside it.
     package static var aloneInProcess: Self {
         .enabled(if: CommandLine.arguments.contains("--no-parallel"), "needs --no-parallel: run make test")
+    }
+}
+
+extension CoreV1.Service {
+    /// The Service with all its ports in the status of its first ingress point, as the load balancer writes it.
+    package var servingAllPorts: CoreV1.Service {
+        var service = self
+        service.status.loadBalancer.ingress[0].ports = self.spec.ports.map { port in
+            CoreV1.PortStatus {
+                $0.port = port.port
+                $0.protocol = port.protocol
+            }
+        }
+        return service
     }
 }

@@ -13,6 +13,15 @@ struct ServiceTable {
     /// The limit on the table entries of one Service.
     static let entriesMax = 2_000_000
 
+    /// The key that ties a port of a Service to one of a slice.
+    private struct PortName: Hashable {
+        let name: String
+        let transport: ServicePort.TransportProtocol
+    }
+
+    /// A slice, and the number that its endpoints have for a port.
+    private typealias Target = (slice: DiscoveryV1.EndpointSlice, number: UInt16)
+
     var nodeName: String
     /// The node's `topology.kubernetes.io/zone`.
     var zone: String?
@@ -58,24 +67,34 @@ struct ServiceTable {
         let family = address.family
         let idleTime = service.metadata.annotations[CoreV1.Service.wakeAnnotation].flatMap(DurationText.decode)
         let sourceRanges = Self.sourceRanges(of: service)
+        let ownRanges = sourceRanges.compactMap { CIDR($0.filter { !$0.isWhitespace }) }
+            .filter { $0.family == family && !$0.address.isMapped }
+        let externalIPs = spec.externalIPs
+        let points = service.ingressPointsByPort
+        let targets = Self.targets(in: slices)
+        // The ingress controller repeats endpoints to express the weights of a UDPRoute.
+        let isWeighted = slices.allSatisfy { $0.manager == "gateway.martlet.io" }
         return spec.ports.compactMap { port in
             let name = port.protocol.isEmpty ? "tcp" : port.protocol.rawValue.lowercased()
             guard let transport = ServicePort.TransportProtocol(rawValue: name),
                 let number = UInt16(exactly: port.port), number > 0
             else { return nil }
+            let endpoints = self.endpoints(
+                of: targets[PortName(name: port.name, transport: transport)] ?? [],
+                family: family
+            )
             var result = ServicePort(
                 owner: ObjectKey(service.metadata),
                 transport: transport,
                 port: number,
                 clusterAddress: address,
                 nodePort: port.nodePort > 0 ? UInt16(exactly: port.nodePort) : nil,
-                endpoints: self.endpoints(of: port.name, transport: transport, family: family, slices: slices)
+                endpoints: isWeighted ? endpoints : Self.withoutRepeats(endpoints)
             )
             // With `ipMode: Proxy`, the node's own connections must reach the load balancer too.
-            let balancerAddresses = service.ingressPoints(of: port).filter { $0.ipMode != .proxy }.map(\.ip)
-            result.externalAddresses = Self.addresses(spec.externalIPs + balancerAddresses, of: family)
-            result.sourceRanges = sourceRanges.compactMap { CIDR($0.filter { !$0.isWhitespace }) }
-                .filter { $0.family == family && !$0.address.isMapped }
+            let balancerAddresses = points[port.numberAndProtocol, default: []].filter { $0.ipMode != .proxy }.map(\.ip)
+            result.externalAddresses = Self.addresses(externalIPs + balancerAddresses, of: family)
+            result.sourceRanges = ownRanges
             // Ranges of one family close the other, which kube-proxy would leave open to everybody.
             if !sourceRanges.isEmpty {
                 result.guardedAddresses = Self.addresses(balancerAddresses, of: family)
@@ -94,20 +113,25 @@ struct ServiceTable {
         }
     }
 
-    /// Returns the ready endpoints and those that are terminating but still serving, sorted and without duplicates.
-    private func endpoints(
-        of portName: String,
-        transport: ServicePort.TransportProtocol,
-        family: IPFamily,
-        slices: [DiscoveryV1.EndpointSlice]
-    ) -> [ServicePort.Endpoint] {
+    private static func targets(in slices: [DiscoveryV1.EndpointSlice]) -> [PortName: [Target]] {
+        var targets: [PortName: [Target]] = [:]
+        for slice in slices {
+            for port in slice.ports {
+                let name = (port.protocol ?? .tcp).rawValue.lowercased()
+                guard let transport = ServicePort.TransportProtocol(rawValue: name),
+                    let number = port.port.flatMap({ UInt16(exactly: $0) })
+                else { continue }
+                targets[PortName(name: port.name ?? "", transport: transport), default: []].append((slice, number))
+            }
+        }
+        return targets
+    }
+
+    /// Returns the ready endpoints and those that are terminating but still serving, sorted.
+    private func endpoints(of targets: [Target], family: IPFamily) -> [ServicePort.Endpoint] {
         var found: [ServicePort.Endpoint] = []
         var hints: [(index: Int, hints: DiscoveryV1.EndpointHints?)] = []
-        for slice in slices {
-            let port = slice.ports.first {
-                ($0.name ?? "") == portName && ($0.protocol ?? .tcp).rawValue.lowercased() == transport.rawValue
-            }
-            guard let number = port?.port.flatMap({ UInt16(exactly: $0) }) else { continue }
+        for (slice, number) in targets {
             for endpoint in slice.endpoints {
                 let conditions = endpoint.conditions
                 let node = endpoint.nodeName
@@ -127,14 +151,15 @@ struct ServiceTable {
             Self.hintedAway(from: self.nodeName, hints.map { $0.hints?.forNodes.map(\.name) ?? [] })
             ?? Self.hintedAway(from: self.zone, hints.map { $0.hints?.forZones.map(\.name) ?? [] })
         for (ready, isAway) in zip(hints, away ?? []) { found[ready.index].isHintedAway = isAway }
-        found.sort()
-        // The ingress controller repeats endpoints to express the weights of a UDPRoute.
-        if slices.allSatisfy({ $0.manager == "gateway.martlet.io" }) { return found }
-        return found.indices.compactMap { index in
+        return found.sorted()
+    }
+
+    private static func withoutRepeats(_ sorted: [ServicePort.Endpoint]) -> [ServicePort.Endpoint] {
+        sorted.indices.compactMap { index in
             let isRepeated =
-                index > 0 && found[index - 1].address == found[index].address
-                && found[index - 1].port == found[index].port
-            return isRepeated ? nil : found[index]
+                index > 0 && sorted[index - 1].address == sorted[index].address
+                && sorted[index - 1].port == sorted[index].port
+            return isRepeated ? nil : sorted[index]
         }
     }
 

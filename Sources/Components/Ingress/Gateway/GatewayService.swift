@@ -109,9 +109,10 @@ struct GatewayService {
     func delay(of listener: GatewayListener) -> FieldProblem? {
         var isCarried = self.proxy.proxyPorts[listener.port] != nil
         if listener.transport == .udp, let service = self.proxy.current {
+            let points = service.ingressPointsByPort
             isCarried = service.spec.ports.contains { port in
                 port.protocol == .udp && Int(port.port) == listener.port
-                    && (self.hasOwnAddress || !service.ingressPoints(of: port).isEmpty)
+                    && (self.hasOwnAddress || points[port.numberAndProtocol] != nil)
             }
         }
         return isCarried

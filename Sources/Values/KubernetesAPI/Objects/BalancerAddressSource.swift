@@ -24,15 +24,21 @@ extension CoreV1.Service {
     package var ownPorts: [CoreV1.ServicePort] {
         let record = self.status.conditions.first { $0.type == Self.ownPortsCondition }
         let recorded = Set(record?.message.split(separator: " ").map(String.init) ?? [])
-        return self.spec.ports.filter { recorded.contains($0.numberAndProtocol) || !self.ingressPoints(of: $0).isEmpty }
+        let points = self.ingressPointsByPort
+        return self.spec.ports.filter { recorded.contains($0.numberAndProtocol) || points[$0.numberAndProtocol] != nil }
     }
 
-    /// Returns the ingress points that serve a port. On node addresses, only a port that the status lists is served,
-    /// because the node itself may be using one that was added since.
-    package func ingressPoints(of port: CoreV1.ServicePort) -> [CoreV1.LoadBalancerIngress] {
+    /// The ingress points of each port that has any, by its `numberAndProtocol`. On node addresses, only a port that
+    /// the status lists is served, because the node itself may be using one that was added since.
+    package var ingressPointsByPort: [String: [CoreV1.LoadBalancerIngress]] {
         let points = self.status.loadBalancer.ingress
-        guard !points.isEmpty, BalancerAddressSource(of: self) == .nodes else { return points }
-        return points.filter { $0.ports.contains { $0.port == port.port && $0.protocol == port.protocol } }
+        guard !points.isEmpty else { return [:] }
+        guard BalancerAddressSource(of: self) == .nodes else {
+            return self.spec.ports.reduce(into: [:]) { $0[$1.numberAndProtocol] = points }
+        }
+        return points.reduce(into: [:]) { byPort, point in
+            for port in Set(point.ports.map { "\($0.port)/\($0.protocol)" }) { byPort[port, default: []].append(point) }
+        }
     }
 }
 
