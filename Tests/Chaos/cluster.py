@@ -30,7 +30,8 @@ def configuration(script, name):
         "controllers": {"nodeMonitorPeriod": "2s", "nodeMonitorGracePeriod": "25s"},
         "kubelet": {"evictionPressureTransitionPeriod": "5s", "crashLoopBackOff": {"maxContainerRestartPeriod": "5s"}},
     }
-    if script.has("fill-store") or script.has("churn"):
+    # Martlet refuses to move to an etcd while the file has a quota for the built-in store.
+    if (script.has("fill-store") or script.has("churn")) and not script.has("move-store"):
         settings["store"] = {"quotaBytes": 20_000_000}
     if script.has("expire") and script.shape.nodes.index(name) < script.shape.control_planes:
         settings["history"] = {"retention": f"{RETENTION_SECONDS}s"}

@@ -130,6 +130,7 @@ def fill_store(cluster, _):
             return "full" in str(error) or "space" in str(error)
         return False
 
+    need(not cluster.has_etcd, "a store that is to move has no small quota")
     junk = {"metadata": {"generateName": "junk-"}, "data": {"padding": "x" * 900_000}}
     cluster.marks.add(("fill-store", None))
     need(wait_for(is_full, 10), "the API takes no writes")
