@@ -53,11 +53,22 @@ extension ObjectFeed {
                 } catch {
                     self.events = nil
                     try Task.checkCancellation()
+                    if step == nil { self.creditWatch(endedBy: error) }
                     self.log.failed(error)
                     self.record(error)
                     return .failed(error, whileListing: step == .list)
                 }
             }
+        }
+
+        /// Counts a watch as a success if it has lasted until its connection was cut, as at a failover. Otherwise a
+        /// quiet collection would seem to fail ever since the first cut.
+        private func creditWatch(endedBy error: any Error) {
+            let now = self.clock.steady()
+            let isCut = error is TransportError || (error as? ClientError)?.code == .interrupted
+            guard isCut, self.reflector.hasWatchLasted(Reflector.cutWatchDurationMin, now: now) else { return }
+            self.log.received()
+            self.reflector.watchEnded(now: now)
         }
 
         private func record(_ error: any Error) {

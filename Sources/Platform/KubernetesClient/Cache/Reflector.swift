@@ -23,6 +23,8 @@ package struct Reflector: Sendable {
     static let unreachableDelayMax = Duration.seconds(2)
     /// A watch that ends sooner than this counts as a failure, even without an error.
     static let watchDurationMin = Duration.seconds(1)
+    /// A watch whose connection is cut sooner than this counts as a failure. An event may be what breaks it.
+    static let cutWatchDurationMin = Duration.seconds(10)
 
     /// The version to watch from; nil when the collection has to be listed.
     private var resourceVersion: String?
@@ -73,7 +75,9 @@ package struct Reflector: Sendable {
     }
 
     /// True if the watch is old enough to count as a success.
-    func hasWatchLasted(now: Instant) -> Bool { self.watchStart.map { now - $0 >= Self.watchDurationMin } ?? true }
+    func hasWatchLasted(_ duration: Duration = Self.watchDurationMin, now: Instant) -> Bool {
+        self.watchStart.map { now - $0 >= duration } ?? true
+    }
 
     /// Records that the watch ended without an error.
     package mutating func watchEnded(now: Instant) {
