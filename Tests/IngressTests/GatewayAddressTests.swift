@@ -65,7 +65,8 @@ struct GatewayAddressTests {
         try self.scene.add(.gateway, "dns", "\(wish), listeners: [{name: dns, port: 53, protocol: UDP}]")
         try self.scene.add(.gateway, "web", "\(wish), listeners: [\(Self.http)]")
         let statuses = try self.scene.settle().statuses
-        #expect(statuses["dns"]?.text.contains("no address until the Gateway has its Service dns-martlet") == true)
+        #expect(statuses["dns"]?.text.contains("the Service dns-martlet has no address yet") == true)
+        #expect(statuses["dns"]?.text.contains("the address is that") == false)
         #expect(statuses["web"]?.text.contains("the address is that of the Service web-martlet") == true)
     }
 

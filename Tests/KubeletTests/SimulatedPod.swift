@@ -76,7 +76,7 @@ struct SimulatedPod {
     var status: CoreV1.PodStatus { self.machine.status }
 
     func condition(_ type: CoreV1.PodConditionType) -> CoreV1.PodCondition? {
-        self.status.conditions.first { $0.type == type }
+        self.status.condition(type)
     }
 
     func container(_ name: String) -> CoreV1.ContainerStatus? {

@@ -1,4 +1,5 @@
 internal import Core
+internal import KubernetesAPI
 internal import KubernetesClient
 
 /// One port of a service in one address family, with all that its rules depend on.
@@ -8,6 +9,9 @@ struct ServicePort: Hashable, Sendable {
         case tcp
         case udp
         case sctp
+
+        /// Converts the API's protocol, whose default is TCP.
+        init?(_ name: CoreV1.PortProtocol) { self.init(rawValue: name.isEmpty ? "tcp" : name.rawValue.lowercased()) }
 
         /// The number in the IP header.
         var number: UInt8 {

@@ -75,8 +75,7 @@ struct ServiceTable {
         // The ingress controller repeats endpoints to express the weights of a UDPRoute.
         let isWeighted = slices.allSatisfy { $0.manager == "gateway.martlet.io" }
         return spec.ports.compactMap { port in
-            let name = port.protocol.isEmpty ? "tcp" : port.protocol.rawValue.lowercased()
-            guard let transport = ServicePort.TransportProtocol(rawValue: name),
+            guard let transport = ServicePort.TransportProtocol(port.protocol),
                 let number = UInt16(exactly: port.port), number > 0
             else { return nil }
             let endpoints = self.endpoints(
@@ -117,8 +116,7 @@ struct ServiceTable {
         var targets: [PortName: [Target]] = [:]
         for slice in slices {
             for port in slice.ports {
-                let name = (port.protocol ?? .tcp).rawValue.lowercased()
-                guard let transport = ServicePort.TransportProtocol(rawValue: name),
+                guard let transport = ServicePort.TransportProtocol(port.protocol ?? .tcp),
                     let number = port.port.flatMap({ UInt16(exactly: $0) })
                 else { continue }
                 targets[PortName(name: port.name ?? "", transport: transport), default: []].append((slice, number))

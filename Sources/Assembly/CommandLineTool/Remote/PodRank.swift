@@ -14,7 +14,7 @@ struct PodRank: Comparable {
     private var parts: [Int64]
 
     init(_ pod: CoreV1.Pod, for purpose: Purpose) {
-        let ready = pod.status.conditions.first { $0.type == .ready && $0.status == .true }
+        let ready = pod.status.condition(.ready).flatMap { $0.status == .true ? $0 : nil }
         let restarts = pod.status.containerStatuses.map { Int64($0.restartCount) }.max() ?? 0
         self.parts = [
             pod.spec.nodeName.isEmpty ? 0 : 1,

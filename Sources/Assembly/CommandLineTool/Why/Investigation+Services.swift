@@ -102,7 +102,7 @@ extension Investigation {
                 continue
             }
             // A sleeping workload is well: the next connection wakes it.
-            let wakes = service.metadata.annotations[CoreV1.Service.wakeAnnotation] != nil
+            let wakes = service.wakesOnRequest
             if wakes, owner.asDeployment.spec.replicas == 0 { return nil }
             let cause = await self.cause(of: owner)
             // A survey leaves out a DaemonSet that suits no node, and so its Service.
@@ -318,7 +318,7 @@ extension CoreV1.Service {
 
     /// Words that the Service lacks a port: "no port 81; it has 80/TCP".
     func lack(ofPort wanted: String) -> String {
-        let ports = self.spec.ports.map { "\($0.port)/\($0.protocol)" }
+        let ports = self.spec.ports.map(\.numberAndProtocol)
         return "no port \(wanted); it has \(ports.joined(separator: ", ").nonEmpty ?? "none")"
     }
 }

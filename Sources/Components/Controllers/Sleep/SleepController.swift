@@ -80,9 +80,9 @@ package final class SleepController: Controller {
             }
         }
         let services = Watch<Key>(CoreV1.Service.resource, indexes: [LabelIndex.services]) { change, world in
-            let keys = [change.old, change.new].compactMap { $0.map(CoreV1.Service.init(underlying:)) }
-                .flatMap { SleepyWorkload.all(behind: $0, world).map(\.key) }
-            guard !keys.isEmpty || change.metadata.annotations[CoreV1.Service.wakeAnnotation] != nil else { return [] }
+            let versions = [change.old, change.new].compactMap { $0.map(CoreV1.Service.init(underlying:)) }
+            let keys = versions.flatMap { SleepyWorkload.all(behind: $0, world).map(\.key) }
+            guard !keys.isEmpty || versions.last?.wakesOnRequest == true else { return [] }
             return [.service(ObjectKey(change.metadata))] + keys
         }
         let leases = Watch<Key>(CoordinationV1.Lease.resource, indexes: [Self.leasesByService]) { change, world in
@@ -118,7 +118,7 @@ package final class SleepController: Controller {
         }
         var result = Reconciliation()
         guard used == nil, !Self.isReported("*", world),
-            services.allSatisfy({ $0.metadata.annotations[CoreV1.Service.wakeAnnotation] != nil })
+            services.allSatisfy(\.wakesOnRequest)
         else {
             result.requeue(at: now + Self.resyncInterval)
             return result

@@ -81,14 +81,12 @@ struct GatewayService {
             self.isPrivate
             ? ", a ClusterIP; its node ports serve only pods and nodes"
             : ", a ClusterIP; from outside, use its node ports, or give the cluster a --load-balancer-pool"
-        let name = self.proxy.key.name
-        let source = "the address is that of the Service \(name)" + (isInternal ? advice : "")
-        let lack = "there is no address until the Gateway has its Service \(name)"
+        let source = "the address is that of the Service \(self.proxy.key.name)" + (isInternal ? advice : "")
         return .init(
             type: Self.ownAddressCondition,
             isTrue: true,
             reason: isInternal ? "ClusterIP" : "LoadBalancer",
-            message: self.proxy.current == nil ? lack : source
+            message: self.proxy.current == nil ? self.proxy.lack(of: "address") : source
         )
     }
 
@@ -109,11 +107,9 @@ struct GatewayService {
     func delay(of listener: GatewayListener) -> FieldProblem? {
         var isCarried = self.proxy.proxyPorts[listener.port] != nil
         if listener.transport == .udp, let service = self.proxy.current {
-            let points = service.ingressPointsByPort
-            isCarried = service.spec.ports.contains { port in
-                port.protocol == .udp && Int(port.port) == listener.port
-                    && (self.hasOwnAddress || points[port.numberAndProtocol] != nil)
-            }
+            let port = service.spec.ports.first { $0.protocol == .udp && Int($0.port) == listener.port }
+            isCarried =
+                port.map { self.hasOwnAddress || service.ingressPointsByPort[$0.numberAndProtocol] != nil } ?? false
         }
         return isCarried
             ? nil : FieldProblem("Pending", at: listener.field.port.location, self.proxy.lack(of: "such port"))

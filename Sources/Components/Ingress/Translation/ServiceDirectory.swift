@@ -29,10 +29,10 @@ struct ServiceDirectory {
             let isAtNodes = BalancerAddressSource(of: service) == .nodes
             var ports = Ports(externalName: service.spec.type == .externalName ? service.spec.externalName : nil)
             ports.guests = HostRequest.Sharing(service.metadata).namespaces
-            let isAsleep = service.metadata.annotations[CoreV1.Service.wakeAnnotation] != nil
+            let wakesOnRequest = service.wakesOnRequest
             for port in service.spec.ports where [.unset, .tcp].contains(port.protocol) {
                 var backend = ServiceBackend(namespace: key.namespace, name: key.name, port: port.name)
-                if isAsleep {
+                if wakesOnRequest {
                     backend.wakeAddress = .init(host: service.spec.clusterIP, port: Int(port.port))
                 }
                 let target = port.targetPort.intVal > 0 ? port.targetPort.intVal : port.port

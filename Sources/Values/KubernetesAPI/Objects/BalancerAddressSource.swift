@@ -37,15 +37,21 @@ extension CoreV1.Service {
             return self.spec.ports.reduce(into: [:]) { $0[$1.numberAndProtocol] = points }
         }
         return points.reduce(into: [:]) { byPort, point in
-            for port in Set(point.ports.map { "\($0.port)/\($0.protocol)" }) { byPort[port, default: []].append(point) }
+            for port in Set(point.ports.map(\.numberAndProtocol)) { byPort[port, default: []].append(point) }
         }
     }
 }
 
 extension CoreV1.ServicePort {
     /// The port as `Node.balancerPorts` names it: `80/TCP`.
-    package var numberAndProtocol: String { "\(self.port)/\(self.protocol)" }
+    package var numberAndProtocol: String { portName(self.port, self.protocol) }
 }
+
+extension CoreV1.PortStatus {
+    fileprivate var numberAndProtocol: String { portName(self.port, self.protocol) }
+}
+
+private func portName(_ number: Int32, _ transport: CoreV1.PortProtocol) -> String { "\(number)/\(transport)" }
 
 extension CoreV1.Node {
     /// The annotation in which a node reports whether load balancer ports are free: `22/TCP=used,80/TCP=free`.

@@ -51,7 +51,7 @@ struct WebhookServices: Sendable {
         do {
             if let reference = target.service, let service = try await self.proxiedService(reference) {
                 // A connection would wake it.
-                guard service.metadata.annotations[CoreV1.Service.wakeAnnotation] == nil else { return nil }
+                guard !service.wakesOnRequest else { return nil }
                 try await self.requireEndpoint(behind: reference.port ?? 443, of: service)
             }
             var peer = try await self.peer(target)
