@@ -15,7 +15,7 @@
 #include <sys/xattr.h>
 #include <unistd.h>
 
-enum { open_attempts_max = 128 };
+enum { nonblocking_attempts_max = 128 };
 
 static int open_resolving(int directory, const char *path, int flags, unsigned mode, uint64_t resolve) {
     struct open_how how;
@@ -23,12 +23,13 @@ static int open_resolving(int directory, const char *path, int flags, unsigned m
     how.flags = (uint64_t)(flags | O_CLOEXEC);
     how.mode = mode;
     how.resolve = resolve;
-    for (int attempt = 1;; attempt++) {
+    for (int attempts_left = nonblocking_attempts_max;;) {
         long result = syscall(SYS_openat2, directory, path, &how, sizeof how);
         if (result >= 0) return (int)result;
-        /* EAGAIN: a rename raced with the walk, so the kernel could not prove that it stayed inside. With O_NONBLOCK
-           it also means that the file has a lease, which may last. */
-        if ((errno != EAGAIN && errno != EINTR) || attempt == open_attempts_max) return -errno;
+        /* EAGAIN: a rename raced with the walk, so the kernel could not prove that it stayed inside. */
+        if (errno != EAGAIN && errno != EINTR) return -errno;
+        /* With O_NONBLOCK, it also means that the file has a lease, which may last. */
+        if ((flags & O_NONBLOCK) && --attempts_left == 0) return -errno;
     }
 }
 
