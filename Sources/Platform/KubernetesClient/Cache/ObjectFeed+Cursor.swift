@@ -53,22 +53,11 @@ extension ObjectFeed {
                 } catch {
                     self.events = nil
                     try Task.checkCancellation()
-                    if step == nil { self.creditWatch(endedBy: error) }
                     self.log.failed(error)
                     self.record(error)
                     return .failed(error, whileListing: step == .list)
                 }
             }
-        }
-
-        /// Counts a watch as a success if it has lasted until its connection was cut, as at a failover. Otherwise a
-        /// quiet collection would seem to fail ever since the first cut.
-        private func creditWatch(endedBy error: any Error) {
-            let now = self.clock.steady()
-            let isCut = error is TransportError || (error as? ClientError)?.code == .interrupted
-            guard isCut, self.reflector.hasWatchLasted(Reflector.cutWatchDurationMin, now: now) else { return }
-            self.log.received()
-            self.reflector.watchEnded(now: now)
         }
 
         private func record(_ error: any Error) {
@@ -78,7 +67,12 @@ extension ObjectFeed {
                 return self.reflector.foundNoServer(now: now)
             }
             let seconds = (error as? StatusError)?.status.details?.retryAfterSeconds ?? 0
-            self.reflector.failed(isExpired: self.needsList(after: error), retryAfter: .seconds(seconds), now: now)
+            self.reflector.failed(
+                isExpired: self.needsList(after: error),
+                isCut: error is TransportError || (error as? ClientError)?.code == .interrupted,
+                retryAfter: .seconds(seconds),
+                now: now
+            )
         }
 
         /// True if another watch from the same version would fail in the same way.
@@ -109,7 +103,9 @@ extension ObjectFeed {
             case .watch(let version):
                 self.events = try await self.feed.watch(self.feed.watchOptions(from: version, seed: self.seed))
                 self.hasWatched = true
-                self.log.opened()
+                self.reflector.watchOpened()
+                // On a quiet collection, this is the only sign of a recovery.
+                if !self.reflector.keepsBreaking { self.log.succeeded() }
             }
             return nil
         }
@@ -117,7 +113,7 @@ extension ObjectFeed {
         private func receive() async throws -> Report? {
             let event = try await Loop.rest { try await self.events?() }
             if self.reflector.hasWatchLasted(now: self.clock.steady()) {
-                self.log.received()
+                self.log.succeeded()
             } else if event == nil {
                 self.log.failed(ClientError(.interrupted, "the watch ended as soon as it began"))
             }

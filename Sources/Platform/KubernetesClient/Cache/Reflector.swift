@@ -8,7 +8,8 @@ package struct Reflector: Sendable {
     package enum Step: Hashable, Sendable {
         /// List the collection, then call `listed` or `failed`.
         case list
-        /// Watch the collection from this version on; call `received` for every event, then `watchEnded` or `failed`.
+        /// Watch the collection from this version on; call `watchOpened`, `received` for every event, and then
+        /// `watchEnded` or `failed`.
         case watch(resourceVersion: String)
         /// Wait until this time.
         case pause(until: Instant)
@@ -24,7 +25,7 @@ package struct Reflector: Sendable {
     /// A watch that ends sooner than this counts as a failure, even without an error.
     static let watchDurationMin = Duration.seconds(1)
     /// A watch whose connection is cut sooner than this counts as a failure. An event may be what breaks it.
-    static let cutWatchDurationMin = Duration.seconds(10)
+    private static let cutWatchDurationMin = Duration.seconds(10)
 
     /// The version to watch from; nil when the collection has to be listed.
     private var resourceVersion: String?
@@ -35,12 +36,19 @@ package struct Reflector: Sendable {
     private var expirations = 0
     private var pausedUntil: Instant?
     private var watchStart: Instant?
+    /// True if the server has accepted the current watch.
+    private var isWatchOpen = false
+    /// The number of watches in a row that the server accepted, and that did not count as a success.
+    private var brokenWatches = 0
     /// True if the current watch has had an event.
     private var hasReceived = false
     private var random: SeededGenerator
 
     /// True once the first list has succeeded.
     package private(set) var hasSynced = false
+
+    /// True if an accepted watch is no sign of a recovery, since those before it were accepted too.
+    var keepsBreaking: Bool { self.brokenWatches >= 2 }
 
     /// - Parameter seed: decides by how much pauses vary, so that many clients do not come back at the same moment.
     package init(seed: UInt64) {
@@ -53,6 +61,7 @@ package struct Reflector: Sendable {
             if now < until { return .pause(until: until) }
             self.pausedUntil = nil
         }
+        self.isWatchOpen = false
         self.hasReceived = false
         guard let version = self.resourceVersion else { return .list }
         self.watchStart = now
@@ -66,6 +75,9 @@ package struct Reflector: Sendable {
         self.failures = self.expirations
         self.missedAttempts = 0
     }
+
+    /// Records that the server has accepted the watch.
+    package mutating func watchOpened() { self.isWatchOpen = true }
 
     /// Records the version of a watch event.
     package mutating func received(resourceVersion: String) {
@@ -81,9 +93,9 @@ package struct Reflector: Sendable {
 
     /// Records that the watch ended without an error.
     package mutating func watchEnded(now: Instant) {
-        guard self.hasWatchLasted(now: now) else { return self.pause(now: now) }
-        self.failures = 0
-        self.expirations = 0
+        let hasLasted = self.hasWatchLasted(now: now)
+        self.countWatch(isSuccess: hasLasted)
+        if !hasLasted { self.pause(now: now) }
     }
 
     /// Ends a pause, because the cause of the failures is likely gone.
@@ -94,12 +106,14 @@ package struct Reflector: Sendable {
     }
 
     /// Records a failed list or watch. `isExpired` means that the resource version is too old, which forces a relist.
-    /// - Parameter retryAfter: the pause that the server has asked for.
-    package mutating func failed(isExpired: Bool, retryAfter: Duration = .zero, now: Instant) {
-        if self.hasReceived, self.hasWatchLasted(now: now) {
-            self.failures = 0
-            self.expirations = 0
-        }
+    /// - Parameters:
+    ///   - isCut: true if the connection was lost, as at a failover. A quiet watch that has lasted until then counts as
+    ///     a success; otherwise its collection would seem to fail ever since the first cut.
+    ///   - retryAfter: the pause that the server has asked for.
+    package mutating func failed(isExpired: Bool, isCut: Bool = false, retryAfter: Duration = .zero, now: Instant) {
+        let hasDelivered = self.hasReceived && self.hasWatchLasted(now: now)
+        let hasLastedUntilCut = isCut && self.isWatchOpen && self.hasWatchLasted(Self.cutWatchDurationMin, now: now)
+        self.countWatch(isSuccess: hasDelivered || hasLastedUntilCut)
         if isExpired {
             if self.resourceVersion != nil { self.expirations += 1 }
             self.resourceVersion = nil
@@ -120,6 +134,16 @@ package struct Reflector: Sendable {
         self.expirations = 0
         self.pause(after: self.missedAttempts, atMost: Self.unreachableDelayMax, now: now)
         self.missedAttempts += 1
+    }
+
+    private mutating func countWatch(isSuccess: Bool) {
+        if isSuccess {
+            self.failures = 0
+            self.expirations = 0
+            self.brokenWatches = 0
+        } else if self.isWatchOpen {
+            self.brokenWatches += 1
+        }
     }
 
     private mutating func pause(now: Instant) {
