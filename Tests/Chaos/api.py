@@ -18,6 +18,10 @@ class Unavailable(Exception):
         super().__init__(text)
         self.status = status
 
+    @property
+    def is_for_full_store(self):
+        return "database space exceeded" in str(self)
+
 
 def connect(address, port):
     # A machine that is off would take the whole timeout, while the kernel of one that is on answers at once.

@@ -23,6 +23,10 @@ REMOTE_IS_DOWN = "/run/remote-is-down"
 WITHOUT_DISK = "will go on without the data and volumes"
 
 
+def wants_small_quota(script):
+    return script.has("fill-store") or script.has("churn")
+
+
 def configuration(script, name):
     """A machine's configuration file. It shortens the waits that would otherwise take most of a sequence's time."""
     settings = {
@@ -30,8 +34,7 @@ def configuration(script, name):
         "controllers": {"nodeMonitorPeriod": "2s", "nodeMonitorGracePeriod": "25s"},
         "kubelet": {"evictionPressureTransitionPeriod": "5s", "crashLoopBackOff": {"maxContainerRestartPeriod": "5s"}},
     }
-    # Martlet refuses to move to an etcd while the file has a quota for the built-in store.
-    if (script.has("fill-store") or script.has("churn")) and not script.has("move-store"):
+    if wants_small_quota(script):
         settings["store"] = {"quotaBytes": 20_000_000}
     if script.has("expire") and script.shape.nodes.index(name) < script.shape.control_planes:
         settings["history"] = {"retention": f"{RETENTION_SECONDS}s"}
@@ -64,6 +67,7 @@ class Cluster:
         self.rotates_keys = script.has("rotate")
         # A deletion may end half way, and a restore may bring the junk back, so it can be there at any time.
         self.has_junk = script.has("fill-store")
+        self.has_small_quota = wants_small_quota(script)
         self.has_own_clocks = script.has("jump-clock")
         self.forgets_soon = script.has("expire")
         self.has_etcd = script.has("move-store")

@@ -127,10 +127,10 @@ def fill_store(cluster, _):
             for _ in range(100):
                 cluster.workload.request("POST", objects.JUNK, junk)
         except Unavailable as error:
-            return "full" in str(error) or "space" in str(error)
+            return error.is_for_full_store
         return False
 
-    need(not cluster.has_etcd, "a store that is to move has no small quota")
+    need(cluster.has_small_quota, "the store has moved, and lost its small quota")
     junk = {"metadata": {"generateName": "junk-"}, "data": {"padding": "x" * 900_000}}
     cluster.marks.add(("fill-store", None))
     need(wait_for(is_full, 10), "the API takes no writes")

@@ -26,7 +26,7 @@ def churn(cluster, _, size="large"):
             try:
                 return workload.request(method, path, body)
             except Unavailable as error:
-                if "database space exceeded" in str(error):
+                if error.is_for_full_store:
                     raise Violation("refused write", f"the store has little but old versions: {error}") from None
                 return error.status in (404, 409) or time.sleep(0.2)
 

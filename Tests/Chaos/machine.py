@@ -107,6 +107,16 @@ class Machine:
         """The path by which this process reaches a file of the running machine."""
         return pathlib.Path(f"/proc/{self.pid}/root{path}")
 
+    def remove_setting(self, name):
+        """Takes a section out of the configuration file of the running machine, durably."""
+        settings = json.loads(self.configuration)
+        del settings[name]
+        self.configuration = json.dumps(settings)
+        with self.file("/etc/martlet/config.yaml").open("w") as file:
+            file.write(self.configuration)
+            file.flush()
+            os.fsync(file.fileno())
+
     def install(self, version):
         for name in ["martlet", "mctl"]:
             link = self.directory / "local/bin" / name

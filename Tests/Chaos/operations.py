@@ -221,6 +221,11 @@ def move_store(cluster, _, to="etcd", interrupted=None):
     need(len(cluster.control_planes) == 1, "the other control planes would have to join anew")
     machine = cluster.control_planes[0]
     need_member(cluster, machine)
+    if to == "etcd" and cluster.has_small_quota:
+        # Martlet refuses an etcd while the file has a quota for the built-in store.
+        need(not any(disk.is_full or disk.is_hung for disk in machine.disks), "the file cannot be edited")
+        machine.remove_setting("store")
+        cluster.has_small_quota = False
     cluster.may_use_etcd |= to == "etcd"
     cluster.ledger.can_be_undone = False
     command = f"martlet move-store {f'--etcd-servers {ETCD}' if to == 'etcd' else '--built-in'}"
