@@ -223,6 +223,7 @@ def move_store(cluster, _, to="etcd", interrupted=None):
     need_member(cluster, machine)
     if to == "etcd" and cluster.has_small_quota:
         # Martlet refuses an etcd while the file has a quota for the built-in store.
+        need_awake(machine)
         need(not any(disk.is_full or disk.is_hung for disk in machine.disks), "the file cannot be edited")
         machine.remove_setting("store")
         cluster.has_small_quota = False

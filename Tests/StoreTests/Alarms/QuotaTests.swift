@@ -55,7 +55,7 @@ struct QuotaTests {
             for key in 0..<60 as Range<UInt8> { _ = try? await member.put([key], [UInt8](repeating: 1, count: 50_000)) }
             try await eventually { member.writeObstacle != nil }
             for _ in 0..<2 {
-                try await member.reclaimSpaceOnce()
+                _ = try await member.makeRoom()
                 try await member.waitForSweep(through: member.currentRevision())
             }
             #expect(member.writeObstacle != nil, "present values fill it")
@@ -74,7 +74,7 @@ struct QuotaTests {
         try await withServedStore { _, member in
             _ = try await member.submit(.alarm(.activate(Alarm(.noSpace, of: member.memberID ^ 1))))
             await #expect(throws: StoreError.self) { try await member.put([1], [1]) }
-            try await member.reclaimSpaceOnce()
+            #expect(try await member.makeRoom())
             _ = try await member.put([1], [1])
         }
     }

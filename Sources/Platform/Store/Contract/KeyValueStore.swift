@@ -56,6 +56,10 @@ package protocol KeyValueStore: Sendable {
     /// accepts them, or if only a write would tell.
     var writeObstacle: String? { get }
 
+    /// Works towards room for a write that was refused with `.noSpace`, by dropping all old versions.
+    /// - Returns: true if the write is worth repeating; false if this store cannot free any more space by itself.
+    func makeRoom() async throws -> Bool
+
     /// Forgets what is only needed to read at revisions below `revision`.
     func compact(at revision: Int64) async throws
 
@@ -71,6 +75,8 @@ package protocol KeyValueStore: Sendable {
 
 extension KeyValueStore {
     package var writeObstacle: String? { nil }
+
+    package func makeRoom() async throws -> Bool { false }
 
     package func show(
         start: [UInt8],

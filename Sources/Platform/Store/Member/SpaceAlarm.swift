@@ -59,7 +59,7 @@ extension StoreMember {
         while true {
             if self.status.now.hasSpaceAlarm { lastAlarm = clock.steady() }
             do {
-                try await self.reclaimSpaceOnce()
+                _ = try await self.makeRoom()
                 // The first deletions end the alarm. The space of the later ones would stay in use for minutes.
                 let isBeingEmptied = lastAlarm.map { clock.steady() - $0 < Self.emptyingTime } ?? false
                 if isBeingEmptied, try self.state.sizeInUse() > self.nearlyFullBytes {
@@ -77,11 +77,23 @@ extension StoreMember {
     ///
     /// The alarms of other members are disarmed too, since those may be off or gone. All members hold the same data,
     /// and one that is full nevertheless raises its alarm again.
-    func reclaimSpaceOnce() async throws {
-        guard self.status.now.hasSpaceAlarm else { return }
-        guard try self.state.sizeInUse() < self.roomyBytes else { return try await self.dropHistory() }
-        _ = try await self.submit(.alarm(.deactivate(member: 0, kind: .noSpace)))
-        self.logger.notice("the store has room again")
+    /// - Returns: false if the disk is full, or if the present values leave less than that free.
+    package func makeRoom() async throws -> Bool {
+        let status = self.status.now
+        guard !status.isDiskFull else { return false }
+        guard status.isFull || status.hasSpaceAlarm else { return true }
+        // This is read before the size, so that a sweep that ends in between is not taken for one that freed nothing.
+        let sweptRevision = try self.view().numbers.sweptRevision
+        guard try self.state.sizeInUse() < self.roomyBytes else {
+            try await self.dropHistory()
+            // This member may lag behind deletions that were made through another.
+            return try await sweptRevision < self.currentRevision()
+        }
+        let result = try await self.submit(.alarm(.deactivate(member: 0, kind: .noSpace)))
+        if case .alarmsChanged(let disarmed) = result, !disarmed.isEmpty {
+            self.logger.notice("the store was full, has dropped its history, and has room again")
+        }
+        return true
     }
 
     /// Compacts up to the present, because a deleted value takes its space until then.

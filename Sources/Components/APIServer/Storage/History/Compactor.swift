@@ -6,8 +6,7 @@ internal import Synchronization
 
 /// Compacts the store. As in Kubernetes, revisions older than one to two intervals can no longer be listed or watched
 /// from. They stay in the store for as long as the history retains them, or has room for them: its
-/// archive then gets copies of some. An interval ends early when much is written, so that old versions cannot fill the
-/// store.
+/// archive then gets copies of some. An interval ends early when much is written.
 struct Compactor: Sendable {
     static let interval = Duration.seconds(300)
     private static let archivingTimeout = Duration.seconds(600)
@@ -106,7 +105,12 @@ struct Compactor: Sendable {
 
     private func attempt(_ step: () async throws -> Void) async {
         do {
-            try await step()
+            do {
+                try await step()
+            } catch let error as StoreError where error.code == .compacted {
+                // A full store, or another API server, has compacted what the step was reading.
+                try await step()
+            }
             self.logger.succeeded(to: "compact the store")
         } catch {
             self.logger.failed(to: "compact the store", cause: error, logAfter: .zero, holdsUpLoop: true)

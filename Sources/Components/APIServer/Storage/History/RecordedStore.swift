@@ -1,9 +1,13 @@
+internal import Core
 internal import Store
 internal import Synchronization
 
 /// The store as ordinary requests see it. Their writes enter the history's journal. Their reads of old revisions fail
 /// when they would in Kubernetes, although the store keeps those revisions for longer.
 struct RecordedStore: StoreLayer {
+    private static let roomTimeout = Duration.seconds(20)
+    private static let roomInterval = Duration.milliseconds(20)
+
     let history: StoreHistory
 
     var base: any KeyValueStore { self.history.store }
@@ -32,7 +36,9 @@ struct RecordedStore: StoreLayer {
 
     func put(_ key: [UInt8], _ value: [UInt8], expectedModRevision: Int64?, lease: Int64) async throws -> PutOutcome {
         try await self.history.growth.awaitCompactor(beforeWriting: value.count)
-        let outcome = try await self.base.put(key, value, expectedModRevision: expectedModRevision, lease: lease)
+        let outcome = try await self.makingRoom {
+            try await self.base.put(key, value, expectedModRevision: expectedModRevision, lease: lease)
+        }
         if case .stored(let revision) = outcome { self.history.record(key, revision: revision, written: value.count) }
         return outcome
     }
@@ -41,6 +47,27 @@ struct RecordedStore: StoreLayer {
         let outcome = try await self.base.delete(key, expectedModRevision: expectedModRevision)
         if case .deleted(_, let revision) = outcome { self.history.record(key, revision: revision, written: 0) }
         return outcome
+    }
+
+    func grantLease(id: Int64, timeToLive: Int64) async throws -> StoreLease {
+        try await self.makingRoom { try await self.base.grantLease(id: id, timeToLive: timeToLive) }
+    }
+
+    /// Repeats a write that a full store has refused, for as long as the store has old versions to drop. No compactor
+    /// can keep up with every writer, and the present needs the space more than the past does.
+    private func makingRoom<Outcome>(for write: () async throws -> Outcome) async throws -> Outcome {
+        let clock = self.history.clock
+        var firstRefusal: Instant?
+        while true {
+            do {
+                return try await write()
+            } catch let error as StoreError where error.code == .noSpace {
+                let since = firstRefusal ?? clock.steady()
+                firstRefusal = since
+                guard clock.steady() - since < Self.roomTimeout, try await self.base.makeRoom() else { throw error }
+                try await clock.sleep(for: Self.roomInterval)
+            }
+        }
     }
 
     private func recent(_ revision: Int64) throws(StoreError) -> Int64 {

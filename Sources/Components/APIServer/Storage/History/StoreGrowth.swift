@@ -1,8 +1,11 @@
 internal import Core
 internal import Synchronization
 
-/// Counts this server's writes since the last compaction began, so that old versions cannot fill the store. Much growth
-/// starts the next compaction early, and twice as much holds up large writes.
+/// Counts this server's writes since the last compaction began. Much growth starts the next compaction early, and twice
+/// as much holds up large writes.
+///
+/// That makes it rare for old versions to fill the store, which costs the built-in one all its history, and makes an
+/// external etcd refuse writes. It is no guarantee, since other servers write too.
 ///
 /// State: `Atomic`.
 final class StoreGrowth: Sendable {

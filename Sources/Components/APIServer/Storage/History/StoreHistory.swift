@@ -45,9 +45,9 @@ final class StoreHistory: Sendable {
     /// The revision below which ordinary lists and watches are refused, as if the store were compacted there.
     let horizon = Atomic<Int64>(0)
     let growth: StoreGrowth
+    let clock: any WallClock
     private let encryption: EncryptionAtRest?
     private let serverID: String
-    private let clock: any WallClock
     private let logger: Logger
     private let state = Mutex(State())
 

@@ -14,6 +14,8 @@ extension StoreLayer {
 
     var writeObstacle: String? { self.base.writeObstacle }
 
+    func makeRoom() async throws -> Bool { try await self.base.makeRoom() }
+
     func compact(at revision: Int64) async throws { try await self.base.compact(at: revision) }
 
     func grantLease(id: Int64, timeToLive: Int64) async throws -> StoreLease {
