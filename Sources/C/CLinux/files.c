@@ -88,6 +88,14 @@ int martlet_write_back(int descriptor, long offset, long count) {
 
 int martlet_sync_filesystem(int descriptor) { return syncfs(descriptor) == 0 ? 0 : -errno; }
 
+int martlet_birth_time(const char *path, uint64_t *nanoseconds) {
+    struct statx status;
+    if (statx(AT_FDCWD, path, 0, STATX_BTIME, &status) != 0) return -errno;
+    if (!(status.stx_mask & STATX_BTIME)) return -EOPNOTSUPP;
+    *nanoseconds = (uint64_t)status.stx_btime.tv_sec * 1000000000 + status.stx_btime.tv_nsec;
+    return 0;
+}
+
 int martlet_set_attribute(int descriptor, const char *name, const void *value, size_t size) {
     return fsetxattr(descriptor, name, value, size, 0) == 0 ? 0 : -errno;
 }

@@ -1,3 +1,4 @@
+internal import CLinux
 internal import Glibc
 
 /// Small whole-file operations, blocking.
@@ -182,6 +183,12 @@ package enum Files {
         var status = stat()
         guard fstat(file.number, &status) == 0 else { return nil }
         return (UInt64(status.st_dev), UInt64(status.st_ino))
+    }
+
+    /// The time at which a file was made, in nanoseconds since the epoch; nil if its file system does not tell.
+    package static func birthNanoseconds(of path: String) -> UInt64? {
+        var nanoseconds: UInt64 = 0
+        return martlet_birth_time(path, &nanoseconds) == 0 ? nanoseconds : nil
     }
 
     /// The target of a symlink; nil if the path is not one.

@@ -38,7 +38,7 @@ struct BackupScheduleTests {
     private func add(seconds: Int64, revision: Int64) throws {
         let series = try self.series(role: .controlPlane)
         let name = "martlet-w-\(seconds).tar"
-        try series.add(.init(name: name, seconds: seconds, sizeBytes: 0, revision: revision, volumesInode: 0))
+        try series.add(.init(name: name, seconds: seconds, sizeBytes: 0, revision: revision, volumesFingerprint: 0))
         try Files.write([], to: "\(self.directory)/\(name)")
         try series.prune(keeping: 1)
     }

@@ -41,12 +41,18 @@ package struct ManualBackup {
         let series = self.retention == nil ? nil : BackupSeries(options, directory: self.path)
         let writer = BackupWriter(options: options, store: store, nodesWithVolumes: self.volumes ? nodes : [], key: key)
         let (file, warnings) = try await writer.write(to: path) { file, size in
-            let inode = file.nodesWithVolumes.isEmpty ? nil : Files.identity(of: ClusterLayout(options).volumes)?.inode
+            let volumes = ClusterLayout(options).volumes
+            let fingerprint = file.nodesWithVolumes.isEmpty ? 0 : BackupSeries.fingerprint(of: volumes)
             let name = String(path.trimmingPrefix("\(self.path)/"))
             let revision = file.cluster?.revision ?? 0
-            try series?.add(
-                .init(name: name, seconds: seconds, sizeBytes: size, revision: revision, volumesInode: inode ?? 0)
+            let entry = BackupSeries.Entry(
+                name: name,
+                seconds: seconds,
+                sizeBytes: size,
+                revision: revision,
+                volumesFingerprint: fingerprint
             )
+            try series?.add(entry)
         }
         let now = SystemWallClock().now().secondsSinceEpoch
         let opener = self.keyFile.map(Files.absolute).map(FileRecord.opener)

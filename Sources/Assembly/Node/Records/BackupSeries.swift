@@ -14,15 +14,15 @@ package struct BackupSeries: Sendable {
         var sizeBytes: Int64
         /// The store's revision; 0 on a worker.
         var revision: Int64
-        /// The inode of the volumes' directory, which differs while their disk is not mounted; 0 without volumes.
-        var volumesInode: UInt64
+        /// The `fingerprint` of the volumes' directory; 0 without volumes.
+        var volumesFingerprint: UInt64
 
-        package init(name: String, seconds: Int64, sizeBytes: Int64, revision: Int64, volumesInode: UInt64) {
+        package init(name: String, seconds: Int64, sizeBytes: Int64, revision: Int64, volumesFingerprint: UInt64) {
             self.name = name
             self.seconds = seconds
             self.sizeBytes = sizeBytes
             self.revision = revision
-            self.volumesInode = volumesInode
+            self.volumesFingerprint = volumesFingerprint
         }
     }
 
@@ -39,6 +39,12 @@ package struct BackupSeries: Sendable {
     /// Makes the next scheduled backup the first of another series, so that those of data that have gone back do not
     /// displace the newer ones. A store that is set aside takes its mark along, and needs no such call.
     package static func end(of options: ClusterOptions) throws { try Files.remove(Self.markPath(options)) }
+
+    /// Returns a number that changes when a directory is made anew, or its disk is replaced or not mounted; 0 if there
+    /// is no such directory. The inode would not do alone, since the roots of all ext4 file systems have the same one.
+    package static func fingerprint(of directory: String) -> UInt64 {
+        (Files.identity(of: directory)?.inode ?? 0) &+ (Files.birthNanoseconds(of: directory) ?? 0)
+    }
 
     private static func markPath(_ options: ClusterOptions) -> String {
         let layout = ClusterLayout(options)
@@ -92,8 +98,9 @@ package struct BackupSeries: Sendable {
 
     /// Returns all but the newest backups, and but the last one that has the volumes of each disk.
     static func displaced(among entries: [Entry], retention: Int) -> [Entry] {
-        let lastWithVolumes = Dictionary(entries.filter { $0.volumesInode != 0 }.map { ($0.volumesInode, $0) }) { $1 }
-        return entries.dropLast(retention).filter { lastWithVolumes[$0.volumesInode] != $0 }
+        let withVolumes = entries.filter { $0.volumesFingerprint != 0 }
+        let lastWithVolumes = Dictionary(withVolumes.map { ($0.volumesFingerprint, $0) }) { $1 }
+        return entries.dropLast(retention).filter { lastWithVolumes[$0.volumesFingerprint] != $0 }
     }
 
     private func begin() throws -> SavedLines {
@@ -107,15 +114,21 @@ package struct BackupSeries: Sendable {
 
 extension BackupSeries.Entry {
     fileprivate var line: String {
-        "\(self.name) \(self.seconds) \(self.sizeBytes) \(self.revision) \(self.volumesInode)"
+        "\(self.name) \(self.seconds) \(self.sizeBytes) \(self.revision) \(self.volumesFingerprint)"
     }
 
     /// Returns nil for a damaged line.
     fileprivate init?(line: String) {
         let words = line.split(separator: " ").map(String.init)
         guard words.count == 5, let seconds = Int64(words[1]), let size = Int64(words[2]),
-            let revision = Int64(words[3]), let inode = UInt64(words[4])
+            let revision = Int64(words[3]), let fingerprint = UInt64(words[4])
         else { return nil }
-        self.init(name: words[0], seconds: seconds, sizeBytes: size, revision: revision, volumesInode: inode)
+        self.init(
+            name: words[0],
+            seconds: seconds,
+            sizeBytes: size,
+            revision: revision,
+            volumesFingerprint: fingerprint
+        )
     }
 }

@@ -40,6 +40,9 @@ void martlet_start_writeback(int descriptor);
 /* sync_file_range(2) of a range, waiting for it. That makes nothing durable, and the next sync omits its failure. */
 int martlet_write_back(int descriptor, long offset, long count);
 
+/* When a file was made, since the epoch (statx(2)). EOPNOTSUPP if the file system does not record that. */
+int martlet_birth_time(const char *path, uint64_t *nanoseconds);
+
 /* fsetxattr(2) and lsetxattr(2). */
 int martlet_set_attribute(int descriptor, const char *name, const void *value, size_t size);
 int martlet_set_link_attribute(const char *path, const char *name, const void *value, size_t size);
