@@ -58,11 +58,17 @@ struct DebugAttachment {
         // The end of the output may reach the log only after the attachment has closed.
         var log = log
         log.query.append(("follow", "true"))
-        guard let bytes = try? await session.client.bytes(log) else { return }
-        let gap = bytes.dropFirst(before).dropLast(after)
-        guard !gap.isEmpty else { return }
-        session.terminal.writeError("Warning: this output came while attaching, and is missing above:\n")
-        session.terminal.writeError(Array(gap))
+        do {
+            let gap = try await session.client.bytes(log).dropFirst(before).dropLast(after)
+            guard !gap.isEmpty else { return }
+            session.terminal.writeError("Warning: this output came while attaching, and is missing above:\n")
+            session.terminal.writeError(Array(gap))
+        } catch {
+            session.terminal.writeError(
+                "Warning: early output may be missing above, since the log could not be read:\n"
+            )
+            session.terminal.writeError(CommandError.describe(error) + "\n")
+        }
     }
 
     /// Waits until the container runs, or has run.
