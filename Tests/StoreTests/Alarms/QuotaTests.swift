@@ -1,4 +1,5 @@
 import MVCC
+import Storage
 import TestSupport
 import Testing
 
@@ -67,6 +68,24 @@ struct QuotaTests {
             clock.advance(by: .seconds(1))
             try await eventually { member.writeObstacle == nil }
             _ = try await member.put([1], [1])
+        }
+    }
+
+    @Test func laterDeletionsFreeTheirSpaceAlsoIfAWriteHasEndedTheAlarm() async throws {
+        let quota = 2 << 20
+        try await withServedStore(configure: { $0.quotaBytes = quota }) { _, member in
+            for key in 0..<60 as Range<UInt8> { _ = try? await member.put([key], [UInt8](repeating: 1, count: 50_000)) }
+            try await eventually { member.writeObstacle != nil }
+            for key in 0..<60 as Range<UInt8> {
+                _ = try await member.delete([key], expectedModRevision: nil)
+                guard member.writeObstacle != nil else { continue }
+                _ = try await member.makeRoom()
+                try await member.waitForSweep(through: member.view().numbers.compactRevision)
+            }
+            try #require(member.writeObstacle == nil)
+            try #require(try member.state.sizeInUse() > quota / 10 * 9)
+            async let _ = member.reclaimSpace(clock: ManualWallClock())
+            try await eventually { try member.state.sizeInUse() < quota / 2 }
         }
     }
 
