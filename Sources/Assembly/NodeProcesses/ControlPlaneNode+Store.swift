@@ -118,7 +118,10 @@ extension ControlPlaneNode {
             group.addLoop("store syncs") { try await SyncWatch(self.layout, member: member).run(clock: self.clock) }
             group.addLoop("directory watch") {
                 // Open files outlive their directory, and would take writes that no start can find again.
-                while !record.isEmpty { try await self.clock.tick(every: NodeContext.reconcileInterval) }
+                while !record.isEmpty {
+                    member.endIfFilesAreRemoved()
+                    try await self.clock.tick(every: NodeContext.reconcileInterval)
+                }
                 throw StoreFault.missing
             }
             if self.options.isMultiNode {

@@ -10,4 +10,10 @@ package protocol DiskFile: AnyObject, Sendable {
     func allocate(_ size: Int) throws(StorageError)
     /// Makes the written data durable. After a failure its state is unknown, and the file must not be used again.
     func sync() throws(StorageError)
+    /// True if the file has been deleted since it was opened. It still takes writes, which nobody can find again.
+    var isRemoved: Bool { get }
+}
+
+extension DiskFile {
+    package var isRemoved: Bool { false }
 }

@@ -71,6 +71,17 @@ final class PosixFile: DiskFile {
         }
     }
 
+    var isRemoved: Bool { Self.isRemoved(self.descriptor, from: self.path) }
+
+    /// True if an open file has no name left. One whose disk was unmounted keeps its name there.
+    static func isRemoved(_ descriptor: Int32, from path: String) -> Bool {
+        var opened = stat()
+        guard fstat(descriptor, &opened) == 0, opened.st_nlink == 0 else { return false }
+        // A file system that does not count links may report none for a file that is in its place.
+        var named = stat()
+        return stat(path, &named) != 0 || named.st_ino != opened.st_ino
+    }
+
     private func failure(_ call: String, _ number: Int32 = errno) -> StorageError {
         .refused("\(call) \(self.path)", number)
     }

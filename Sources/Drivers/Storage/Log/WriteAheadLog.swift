@@ -307,6 +307,11 @@ package final class WriteAheadLog {
     /// The number of segments.
     package var segmentCount: Int { self.sealed.count + 1 }
 
+    /// The name of the segment that takes the appends, if it has been deleted since it was opened.
+    package var removedSegment: String? {
+        self.active.file.isRemoved ? SegmentHeader.name(self.active.header.sequence) : nil
+    }
+
     private func roll(payload: Int) throws(StorageError) {
         // Recovery assumes that every segment but the last is complete.
         try self.active.file.sync()

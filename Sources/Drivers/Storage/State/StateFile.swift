@@ -110,6 +110,12 @@ package final class StateFile: Sendable {
     /// The file's path.
     package var path: String { self.environment.path }
 
+    /// True if the file has been deleted since it was opened.
+    package var isRemoved: Bool {
+        guard let descriptor = try? self.environment.descriptor() else { return false }
+        return PosixFile.isRemoved(descriptor, from: self.path)
+    }
+
     /// The file size in bytes.
     package func size() throws(StorageError) -> Int {
         try self.environment.size()
