@@ -38,19 +38,23 @@ extension ControlPlaneNode {
         MemberRebuild(identity: self.identity, clock: self.clock, logger: self.logger.of("store"))
     }
 
+    /// Only the first opening is forced, because members may have joined by the time the store restarts.
+    private var forcesNextOpening: Bool { self.options.forcesNewCluster && !self.store.wasOpen }
+
     /// Opens the store and runs `body` once it has a quorum; returns or throws when either ends. A damaged store is
     /// rebuilt from its peers where that is safe. Any other `StoreFault` is recorded for `martlet status`.
     func withStore(_ body: @escaping Body) async throws {
         let record = StoreRecord(self.layout)
         while true {
             var damagedKey: String?
+            let isForced = self.forcesNextOpening
             do {
                 return try await self.runStore(noting: &damagedKey) { member in
                     record.lastFault = nil
                     try await body(member)
                 }
             } catch {
-                let reported = StoreFault(error, wasForced: self.options.forcesNewCluster)
+                let reported = StoreFault(error, wasForced: isForced)
                 guard let fault = reported ?? self.fault(ofDamaged: damagedKey) else { throw error }
                 if case .damaged(let cause, _) = fault, try await self.rebuildStore(because: cause) { continue }
                 await self.logger.attempt { try record.noteIfFinal(fault) }
@@ -182,8 +186,7 @@ extension ControlPlaneNode {
 
     private func openStore() async throws -> StoreMember {
         var options = self.options
-        // This applies only to the first opening, because members may have joined by the time the store restarts.
-        options.forcesNewCluster = options.forcesNewCluster && !self.store.wasOpen
+        options.forcesNewCluster = self.forcesNextOpening
         if let fault = StoreRecord(self.layout).fault(of: options) { throw fault }
         if options.forcesNewCluster, options.isMultiNode { try await self.checkOthersHaveNoQuorum() }
         if options.forcesNewCluster {
