@@ -25,9 +25,8 @@ struct RemedyTests {
         let damaged = StoreFault.damaged("bad frame", isSalvageable: true)
         let restore = "martlet restore '/backups/new one.tar.age' --key-file /key"
         let ifLost = "if the data cannot be got back, run "
-        #expect(
-            self.remedy(damaged, others: [])?.hasPrefix(ifLost + "`martlet up --detach --force-new-cluster`") == true
-        )
+        let salvage = "`martlet stop`, then run `martlet up --detach --force-new-cluster`"
+        #expect(self.remedy(damaged, others: [])?.hasPrefix(ifLost + salvage) == true)
         #expect(self.remedy(.damaged("no state"), others: []) == ifLost + "`\(restore)`")
         #expect(
             self.remedy(damaged, others: [Self.off, Self.led("two")])

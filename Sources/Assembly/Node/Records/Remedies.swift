@@ -69,15 +69,15 @@ package struct Remedies: Codable, Sendable {
     /// Returns the steps for a control plane whose own store is of no use.
     /// - Parameters:
     ///   - others: the other members, as they answer now.
-    ///   - salvage: the step that may save what the store holds.
-    package func replaceStore(others: [SurveyedMember], salvage: RemedyStep? = nil) -> [RemedyStep] {
+    ///   - salvage: the steps that may save what the store holds.
+    package func replaceStore(others: [SurveyedMember], salvage: [RemedyStep]? = nil) -> [RemedyStep] {
         let answering = others.filter { $0.failure == nil }
         let sound = answering.filter(\.isSound)
         if let sponsor = (sound + answering).first(where: \.knowsLeader) { return self.rejoin(through: sponsor.name) }
         if self.isClusterServed == true { return self.rejoin(through: nil) }
         let heir = (sound.isEmpty ? answering : sound).max { ($0.revision ?? 0) < ($1.revision ?? 0) }?.name
         let recovery = heir.map { [self.martlet("recover", on: $0)] + self.rejoin(through: $0) }
-        let lastResort = recovery ?? [salvage ?? self.restore]
+        let lastResort = recovery ?? salvage ?? [self.restore]
         let silent = others.filter { $0.failure != nil }.map { RemedyStep(action: .restoreMachine, node: $0.name) }
         guard silent.isEmpty else {
             // The next start finds the others, and rebuilds the store or says how to join them.
