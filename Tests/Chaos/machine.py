@@ -129,6 +129,11 @@ class Machine:
         link.unlink()
         link.symlink_to(path)
 
+    def install_after_erasure(self):
+        """The program that `use_program` has chosen is erased with the disks, so the operator installs one again."""
+        if (self.directory / "local/bin/martlet").readlink().is_absolute():
+            self.install("current")
+
     def set_clock(self, offset):
         with (self.directory / "local/clock").open("r+b") as file:
             file.write(struct.pack("q", offset))

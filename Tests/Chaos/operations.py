@@ -156,6 +156,7 @@ def replace_disks(cluster, machine):
         machine.power_off(syncs=False)
         for disk in machine.disks:
             disk.erase()
+        machine.install_after_erasure()
         cluster.backups.forget_disk_of(machine)
         if machine is cluster.ledger.machine:
             cluster.ledger.rows.go_back(frozenset(), is_certain=True)
