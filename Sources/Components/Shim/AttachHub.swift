@@ -34,11 +34,19 @@ final class AttachHub {
         self.loop = loop
         self.path = path
         self.listener = try UnixSocket.listen(at: path, backlog: 8)
-        self.listening = loop.watch(self.listener, for: .reading) { [unowned self] _ in self.accept() }
+        self.listening = loop.watch(self.listener, for: .reading) { [unowned self] _ in self.acceptWaiting() }
     }
 
     /// True if an attached client lags so far that backpressure is needed.
     var isBehind: Bool { self.clients.contains { $0.pending.count > Self.pendingBytesMax } }
+
+    /// Accepts the clients that have connected by now, so that they get the output that follows.
+    func acceptWaiting() {
+        for _ in 0..<Self.clientsMax where !self.isFinished {
+            guard let socket = try? UnixSocket.accept(from: self.listener) else { return }
+            if self.clients.count < Self.clientsMax { self.add(socket) }
+        }
+    }
 
     /// Sends a piece of output to all clients.
     func send(stream: UInt8, _ bytes: UnsafeRawBufferPointer) {
@@ -79,10 +87,7 @@ final class AttachHub {
         try? Files.remove(self.path)
     }
 
-    private func accept() {
-        guard let socket = try? UnixSocket.accept(from: self.listener), self.clients.count < Self.clientsMax else {
-            return
-        }
+    private func add(_ socket: Descriptor) {
         let client = Client(socket)
         self.clients.append(client)
         // Clients send nothing, so a readable socket means that the client has disconnected.

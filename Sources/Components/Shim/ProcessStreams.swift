@@ -82,6 +82,8 @@ final class ProcessStreams {
 
     /// Logs the remaining output after the process has exited, and disconnects attached clients once they have it.
     func drain() {
+        // A client's input does not pass through the shim, so the process may have answered one that still waits.
+        self.hub?.acceptWaiting()
         for pump in self.pumps { pump.drain() }
         for relay in self.relays { relay.drain() }
         self.hub?.finish()
