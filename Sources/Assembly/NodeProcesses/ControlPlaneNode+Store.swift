@@ -121,11 +121,8 @@ extension ControlPlaneNode {
             group.addLoop("quota watch") { try await member.reclaimSpace(clock: self.clock) }
             group.addLoop("store syncs") { try await SyncWatch(self.layout, member: member).run(clock: self.clock) }
             group.addLoop("directory watch") {
-                // Open files outlive their directory, and would take writes that no start can find again.
-                while !record.isEmpty {
-                    member.endIfFilesAreRemoved()
-                    try await self.clock.tick(every: NodeContext.reconcileInterval)
-                }
+                // The member notices deleted files by itself, but not a disk that was unmounted under it.
+                while !record.isEmpty { try await self.clock.tick(every: NodeContext.reconcileInterval) }
                 throw StoreFault.missing
             }
             if self.options.isMultiNode {

@@ -49,6 +49,19 @@ import Testing
         await member.shutdown()
     }
 
+    /// The larger value begins a new segment of the log.
+    @Test(arguments: ["log", "state"], [1, 20_000])
+    func aRunningMemberAcknowledgesNoWriteWithout(name: String, valueBytes: Int) async throws {
+        let store = try await WrittenStore(9)
+        let member = try await WrittenStore.open(store.path)
+        try Self.remove(store.files().filter { $0.hasPrefix(name + "/") }, from: store)
+        let value = [UInt8](repeating: 1, count: valueBytes)
+        try await #require(throws: StoreError.self) { try await member.put([1], value) }
+        let end = await #expect(throws: StoreError.self) { try await member.waitForEnd() }
+        #expect(end?.message.hasSuffix(" was deleted while the store was running") == true)
+        await member.shutdown()
+    }
+
     /// A store whose state is as a power cut leaves it: at the checkpoint of its first start, far behind the log.
     private static func storeWithStateBehind() async throws -> WrittenStore {
         let store = try await WrittenStore(20)

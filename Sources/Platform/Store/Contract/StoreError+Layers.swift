@@ -27,6 +27,12 @@ extension StoreError {
         }
     }
 
+    /// Ends a member whose open file has lost its name, and so would take writes that no start can find again. It is
+    /// not reported as damage, because only the next start can tell what is left, and what would save it.
+    static func deleted(file: String) -> StoreError {
+        StoreError(.inputOutput, "\(file) was deleted while the store was running")
+    }
+
     /// True if the disk was full. Nothing was written, and a retry is safe.
     var isFullDisk: Bool { (self.cause as? StorageError)?.code == .full }
 

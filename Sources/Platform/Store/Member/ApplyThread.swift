@@ -219,6 +219,7 @@ final class ApplyThread {
     private func handle(_ item: Item) throws(StoreError) -> Bool {
         switch item {
         case .apply(let committed):
+            if self.context.state.isRemoved { throw StoreError.deleted(file: self.context.state.path) }
             var rest = committed[...]
             while !rest.isEmpty {
                 guard let count = try self.apply(rest.prefix(Self.groupMax)), count > 0 else {

@@ -26,8 +26,6 @@ extension LogThread {
         case .release(let index):
             try self.log.release(through: index)
             self.compact(through: index)
-        case .checkSegment:
-            if let name = self.log.removedSegment { throw StoreError(.corrupt, "\(name) is missing") }
         case .stop:
             self.hasStopped = true
         }

@@ -50,6 +50,8 @@ extension LogThread {
     /// Persists a `Ready`. Returns false, and keeps it for a retry, if the disk is full. Any other failure is fatal,
     /// especially that of a sync.
     private func write(_ ready: Ready) throws -> Bool {
+        // This comes first, since the append may begin another segment.
+        if ready.mustSync, let name = self.log.removedSegment { throw StoreError.deleted(file: name) }
         let metrics = self.context.status.metrics
         metrics.pace.withLock { $0.beginWrite() }
         defer { metrics.pace.withLock { $0.endWrite() } }

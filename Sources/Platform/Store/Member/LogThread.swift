@@ -26,8 +26,6 @@ final class LogThread {
         case snapshotSent(to: NodeID, succeeded: Bool)
         /// The state is durable through this index, so the log up to it can be released.
         case release(LogIndex)
-        /// Ends the member if the segment that takes the appends has been deleted.
-        case checkSegment
         case stop
     }
 
@@ -147,7 +145,7 @@ final class LogThread {
             case .propose(let proposal): proposal.respond(.failure(error))
             case .read(_, let answer), .transferLeadership(_, let answer): answer.respond(.failure(error))
             case .changeMembership(let request): request.answer.respond(.failure(error))
-            case .receive, .unreachable, .removed, .snapshotMade, .snapshotSent, .release, .checkSegment, .stop: break
+            case .receive, .unreachable, .removed, .snapshotMade, .snapshotSent, .release, .stop: break
             }
         }
         for proposal in self.waiting.takeAll() { proposal.respond(.failure(error)) }

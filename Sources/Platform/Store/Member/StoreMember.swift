@@ -171,13 +171,6 @@ package final class StoreMember: Sendable {
     /// The keys whose present value this member has found damaged, sorted. Writing or deleting a key repairs it.
     package var damagedKeys: [String] { self.state.damagedKeys().map { String(decoding: $0, as: UTF8.self) } }
 
-    /// Makes the member end as damaged if its state or the end of its log has been deleted. It does not wait for that;
-    /// `waitForEnd` throws the reason.
-    package func endIfFilesAreRemoved() {
-        if self.state.isRemoved { self.applyInbox.put(.fail(StoreError(.corrupt, "\(self.state.path) is missing"))) }
-        self.logInbox.put(.checkSegment)
-    }
-
     /// Waits until the member stops, as after a disk failure or its removal from the cluster, and throws the reason.
     package func waitForEnd() async throws {
         await self.end.waitUnlessCancelled()
