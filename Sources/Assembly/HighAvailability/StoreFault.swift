@@ -40,9 +40,6 @@ package enum StoreFault: Error, Codable, Hashable {
 
     /// Returns the finding. It does no I/O.
     func finding(at path: String, others: [SurveyedMember], _ remedies: Remedies) -> Finding {
-        // A node whose store has failed may still be running, and only a new one can be forced.
-        let stop = remedies.martlet("stop")
-        var forced = remedies.martlet("up --detach --force-new-cluster")
         switch self {
         case .missing:
             let anew = remedies.replaceStore(others: others).map { $0.only(if: $0.condition ?? .dataLost) }
@@ -53,12 +50,12 @@ package enum StoreFault: Error, Codable, Hashable {
                 steps: [RemedyStep(action: .restoreDisk, path: path), remedies.start] + anew
             )
         case .damaged(let cause, let isSalvageable):
-            forced.text = "run `\(forced.command ?? "")`, which discards everything after the damage"
-            let steps = remedies.replaceStore(others: others, salvage: isSalvageable ? [stop, forced] : nil)
+            let salvage = remedies.forcedStart(which: "discards everything after the damage")
+            let steps = remedies.replaceStore(others: others, salvage: isSalvageable ? salvage : nil)
             return Finding(.storeDamaged, "the store in \(path) is damaged", cause: cause, steps: steps)
         case .exchanged:
             let way = RemedyStep.manual("unmount the disk that covers the newer store, or move that store onto it")
-            let steps = remedies.replaceStore(others: others, salvage: [stop, forced])
+            let steps = remedies.replaceStore(others: others, salvage: remedies.forcedStart())
             return Finding(
                 .diskStale,
                 "\(path) holds another store than the one that this control plane has served last",

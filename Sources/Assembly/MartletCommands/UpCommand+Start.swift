@@ -75,13 +75,11 @@ extension UpCommand {
             try ForkedProcess.run { try await ProcessLock.endHolder(path: layout.pidFile) }
         }
         let holder = lock == nil ? ProcessLock.holder(path: layout.pidFile) : nil
-        guard holder == nil || !self.forceNewCluster else {
-            throw BootstrapError(.badOption, "--force-new-cluster needs a node that is not running: run `martlet stop`")
-        }
         // An operation starts its node in the background, or has systemd do it.
         let isByOperator = report == nil && !ServiceNotifier.isExpected
         let prepare: @Sendable () async throws -> Void = { [options, detach] in
             let running = holder.map { RunningCluster(options: options, process: $0, logger: logger) }
+            try running?.checkStartIsNotForced()
             if let running, try await running.becomesReady(changed: configuration.changed) {
                 console.line(running.summary)
                 if UserKubeconfig.isOffered(by: options) { console.line(UserKubeconfig.offer(options)) }

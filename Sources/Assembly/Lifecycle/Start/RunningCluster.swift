@@ -12,7 +12,6 @@ internal import Transport
 /// Checks whether a cluster that another process runs has the requested settings and is ready.
 package struct RunningCluster {
     private static let pollInterval = Duration.milliseconds(100)
-    private static let restart = "run `martlet stop`, and then this command again; containers go on running meanwhile"
 
     /// A reason why a cluster is not ready.
     private struct Problem {
@@ -34,6 +33,11 @@ package struct RunningCluster {
         self.timeout = timeout
     }
 
+    private var restart: String {
+        let stop = RemedyStep.martlet("stop", in: self.options.dataDirectory)
+        return "run `\(stop.command ?? "")`, and then this command again; containers go on running meanwhile"
+    }
+
     /// The message for a start that finds the cluster ready. It says if the cluster runs another executable, because
     /// after a new build "nothing to do" would hide that the old one is still running.
     package var summary: String {
@@ -41,7 +45,13 @@ package struct RunningCluster {
         guard let running = Files.identity(of: "/proc/\(self.process)/exe"),
             let own = Files.identity(of: Program.ownPath), running != own
         else { return "\(state); nothing to do." }
-        return "\(state), but from another executable than this one.\nTo change over, \(Self.restart)."
+        return "\(state), but from another executable than this one.\nTo change over, \(self.restart)."
+    }
+
+    /// Throws if `--force-new-cluster` was given, which a running node could only ignore.
+    package func checkStartIsNotForced() throws {
+        guard self.options.forcesNewCluster else { return }
+        throw BootstrapError(.badOption, "--force-new-cluster needs a node that is not running: \(self.restart)")
     }
 
     /// Waits until the cluster is ready. Throws an error with advice if its flags differ or it does not become ready.
@@ -58,7 +68,7 @@ package struct RunningCluster {
                 .badOption,
                 "the cluster is running already (process \(self.process)), with other flags:"
                     + differences.map { "\n  \($0)" }.joined()
-                    + "\nTo apply yours, \(Self.restart)"
+                    + "\nTo apply yours, \(self.restart)"
             )
         }
         let pidFile = ClusterLayout(self.options).pidFile

@@ -35,6 +35,15 @@ package struct Remedies: Codable, Sendable {
     package var start: RemedyStep { self.isService ? .run("systemctl restart martlet") : self.martlet("up --detach") }
     package var restart: [RemedyStep] { self.isService ? [self.start] : [self.martlet("stop"), self.start] }
 
+    /// The steps that make a new cluster of this node's store. A node whose store has failed may still be running,
+    /// and only a start can be forced.
+    /// - Parameter consequence: a clause that says what the forced start costs, if anything.
+    package func forcedStart(which consequence: String? = nil) -> [RemedyStep] {
+        var forced = self.martlet("up --detach --force-new-cluster")
+        if let consequence { forced.text = "run `\(forced.command ?? "")`, which \(consequence)" }
+        return [self.martlet("stop"), forced]
+    }
+
     /// The restore of the newest backup. Without one, the command has the placeholder `BACKUP`.
     package var restore: RemedyStep {
         let flag = self.backupKeyFile.map { " --key-file \(RemedyStep.quoted($0))" } ?? ""
