@@ -117,21 +117,23 @@ class Machine:
             file.flush()
             os.fsync(file.fileno())
 
+    def link_of(self, command):
+        return self.directory / "local/bin" / command
+
     def install(self, version):
         for name in ["martlet", "mctl"]:
-            link = self.directory / "local/bin" / name
+            link = self.link_of(name)
             link.unlink(missing_ok=True)
             link.symlink_to(f"../{version}/{name}")
 
     def use_program(self, path):
         """Makes the command `martlet` another file of the machine."""
-        link = self.directory / "local/bin/martlet"
-        link.unlink()
-        link.symlink_to(path)
+        self.link_of("martlet").unlink()
+        self.link_of("martlet").symlink_to(path)
 
     def install_after_erasure(self):
         """The program that `use_program` has chosen is erased with the disks, so the operator installs one again."""
-        if (self.directory / "local/bin/martlet").readlink().is_absolute():
+        if self.link_of("martlet").readlink().is_absolute():
             self.install("current")
 
     def set_clock(self, offset):

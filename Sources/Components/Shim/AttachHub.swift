@@ -42,7 +42,8 @@ final class AttachHub {
 
     /// Accepts the clients that have connected by now, so that they get the output that follows.
     func acceptWaiting() {
-        for _ in 0..<Self.clientsMax where !self.isFinished {
+        guard !self.isFinished else { return }
+        for _ in 0..<Self.clientsMax {
             guard let socket = try? UnixSocket.accept(from: self.listener) else { return }
             if self.clients.count < Self.clientsMax { self.add(socket) }
         }

@@ -25,6 +25,14 @@ struct QuotaTests {
         return revision
     }
 
+    private static let keys: Range<UInt8> = 0..<60
+
+    /// Puts a value under each of `keys`, which together exceed the quota, so that no compaction can make room.
+    private static func fillWithPresentValues(_ member: StoreMember) async throws {
+        for key in Self.keys { _ = try? await member.put([key], [UInt8](repeating: 1, count: 50_000)) }
+        try await eventually { member.writeObstacle != nil }
+    }
+
     private static func get(_ path: String, _ port: Int) async throws -> String {
         let answer = try await PlainAnswer.get(path, port)
         return "\(answer.status) \(answer.text)"
@@ -53,14 +61,13 @@ struct QuotaTests {
 
     @Test func anEmptiedStoreTakesWritesAgainByItself() async throws {
         try await withServedStore(configure: { $0.quotaBytes = 2 << 20 }) { _, member in
-            for key in 0..<60 as Range<UInt8> { _ = try? await member.put([key], [UInt8](repeating: 1, count: 50_000)) }
-            try await eventually { member.writeObstacle != nil }
+            try await Self.fillWithPresentValues(member)
             for _ in 0..<2 {
                 _ = try await member.makeRoom()
                 try await member.waitForSweep(through: member.currentRevision())
             }
             #expect(member.writeObstacle != nil, "present values fill it")
-            for key in 0..<60 as Range<UInt8> { _ = try await member.delete([key], expectedModRevision: nil) }
+            for key in Self.keys { _ = try await member.delete([key], expectedModRevision: nil) }
             let clock = ManualWallClock()
             async let _ = member.reclaimSpace(clock: clock)
             try await clock.waitForSleeper()
@@ -74,9 +81,8 @@ struct QuotaTests {
     @Test func laterDeletionsFreeTheirSpaceAlsoIfAWriteHasEndedTheAlarm() async throws {
         let quota = 2 << 20
         try await withServedStore(configure: { $0.quotaBytes = quota }) { _, member in
-            for key in 0..<60 as Range<UInt8> { _ = try? await member.put([key], [UInt8](repeating: 1, count: 50_000)) }
-            try await eventually { member.writeObstacle != nil }
-            for key in 0..<60 as Range<UInt8> {
+            try await Self.fillWithPresentValues(member)
+            for key in Self.keys {
                 _ = try await member.delete([key], expectedModRevision: nil)
                 guard member.writeObstacle != nil else { continue }
                 _ = try await member.makeRoom()

@@ -9,9 +9,6 @@ internal import Synchronization
 ///
 /// It is raised both when a write is refused for the quota and when an applied write fills the state.
 final class SpaceAlarm: Sendable {
-    /// True if `makeRoom` has found the store full since `reclaimSpace` last looked. A refused write can end an alarm
-    /// between two of its looks.
-    fileprivate let wasSeen = Atomic(false)
     private let alarm: Alarm
     private let numbers: ProposalNumbers
     private let status: MemberStatus
@@ -62,7 +59,7 @@ extension StoreMember {
         while true {
             do {
                 _ = try await self.makeRoom()
-                if self.spaceAlarm.wasSeen.exchange(false, ordering: .relaxed) { lastAlarm = clock.steady() }
+                if self.wasFull.exchange(false, ordering: .relaxed) { lastAlarm = clock.steady() }
                 // The first deletions end the alarm. The space of the later ones would stay in use for minutes.
                 let isBeingEmptied = lastAlarm.map { clock.steady() - $0 < Self.emptyingTime } ?? false
                 if isBeingEmptied, try self.state.sizeInUse() > self.nearlyFullBytes {
@@ -85,7 +82,7 @@ extension StoreMember {
         let status = self.status.now
         guard !status.isDiskFull else { return false }
         guard status.isFull || status.hasSpaceAlarm else { return true }
-        self.spaceAlarm.wasSeen.store(true, ordering: .relaxed)
+        self.wasFull.store(true, ordering: .relaxed)
         // This is read before the size, so that a sweep that ends in between is not taken for one that freed nothing.
         let sweptRevision = try self.view().numbers.sweptRevision
         guard try self.state.sizeInUse() < self.roomyBytes else {

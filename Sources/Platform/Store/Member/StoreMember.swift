@@ -28,6 +28,9 @@ package final class StoreMember: Sendable {
     let network: PeerNetwork?
     let numbers: ProposalNumbers
     let spaceAlarm: SpaceAlarm
+    /// True if `makeRoom` has found the store full since `reclaimSpace` last looked. A refused write can end an alarm
+    /// between two of its looks.
+    let wasFull = Atomic(false)
     let quotaBytes: Int
     let epochClock: any EpochClock
     let token: String
