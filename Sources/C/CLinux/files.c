@@ -96,6 +96,12 @@ int martlet_birth_time(const char *path, uint64_t *nanoseconds) {
     return 0;
 }
 
+int martlet_has_links(int descriptor) {
+    struct statx status;
+    if (statx(descriptor, "", AT_EMPTY_PATH, STATX_NLINK, &status) != 0) return -errno;
+    return status.stx_nlink > 0;
+}
+
 int martlet_set_attribute(int descriptor, const char *name, const void *value, size_t size) {
     return fsetxattr(descriptor, name, value, size, 0) == 0 ? 0 : -errno;
 }

@@ -43,6 +43,10 @@ int martlet_write_back(int descriptor, long offset, long count);
 /* When a file was made, since the epoch (statx(2)). EOPNOTSUPP if the file system does not record that. */
 int martlet_birth_time(const char *path, uint64_t *nanoseconds);
 
+/* Returns 1 if an open file has a name, and 0 if it has none. Unlike fstat(2) it does not ask for the times. Since
+ * Linux 6.13 that makes the next write change the inode, which slows a small synced write down by a third. */
+int martlet_has_links(int descriptor);
+
 /* fsetxattr(2) and lsetxattr(2). */
 int martlet_set_attribute(int descriptor, const char *name, const void *value, size_t size);
 int martlet_set_link_attribute(const char *path, const char *name, const void *value, size_t size);

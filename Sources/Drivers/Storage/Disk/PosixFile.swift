@@ -1,3 +1,4 @@
+internal import CLinux
 internal import Glibc
 
 /// A file of the real file system.
@@ -76,7 +77,7 @@ final class PosixFile: DiskFile {
     /// True if an open file has no name left. One whose disk was unmounted keeps its name there.
     static func isRemoved(_ descriptor: Int32, from path: String) -> Bool {
         var opened = stat()
-        guard fstat(descriptor, &opened) == 0, opened.st_nlink == 0 else { return false }
+        guard martlet_has_links(descriptor) == 0, fstat(descriptor, &opened) == 0 else { return false }
         // A file system that does not count links may report none for a file that is in its place.
         var named = stat()
         return stat(path, &named) != 0 || named.st_ino != opened.st_ino
