@@ -13,6 +13,8 @@ final class MemoryStore: KeyValueStore {
         var watches: [MemoryWatch] = []
         /// Watches hear that this key is created, but not that it is updated, as if they lagged behind.
         var laggingKey: [UInt8]?
+        /// The watches that begin at this key hold their events back until progress is requested.
+        var slowPrefix: [UInt8]?
         /// Each deletion drops the history, as happens in a store that is full.
         var isFull = false
         /// A compaction overtakes the watches, so that their events lack the former values.
@@ -150,7 +152,7 @@ final class MemoryStore: KeyValueStore {
         try self.state.withLock { state in
             let first = revision == 0 ? state.revision + 1 : revision
             if first <= state.compacted { throw StoreError(.compacted, "required revision has been compacted") }
-            let watch = MemoryWatch(start: start, end: end)
+            let watch = MemoryWatch(start: start, end: end, isSlow: start == state.slowPrefix)
             let missed = state.history.filter { $0.revision >= first && watch.covers($0) }
             watch.push(missed, revision: state.revision)
             state.watches.append(watch)

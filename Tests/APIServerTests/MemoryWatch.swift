@@ -15,9 +15,12 @@ final class MemoryWatch: StoreWatchSource {
 
     private let start: [UInt8]
     private let end: [UInt8]
+    private let isSlow: Bool
     private let state = Mutex(State())
 
-    init(start: [UInt8], end: [UInt8]) {
+    /// - Parameter isSlow: if true, events are held back until progress is requested.
+    init(start: [UInt8], end: [UInt8], isSlow: Bool) {
+        self.isSlow = isSlow
         self.start = start
         self.end = end
     }
@@ -46,12 +49,14 @@ final class MemoryWatch: StoreWatchSource {
         waiter?.resume()
     }
 
+    private func hasBatch(_ state: State) -> Bool { state.wantsProgress || !self.isSlow && !state.events.isEmpty }
+
     func next() async throws -> StoreWatchBatch? {
         while true {
             try Task.checkCancellation()
             let step = self.state.withLock { state -> StoreWatchBatch?? in
                 if state.isCancelled { return .some(nil) }
-                guard !state.events.isEmpty || state.wantsProgress else { return nil }
+                guard self.hasBatch(state) else { return nil }
                 defer {
                     state.events = []
                     state.wantsProgress = false
@@ -62,9 +67,7 @@ final class MemoryWatch: StoreWatchSource {
             await withTaskCancellationHandler {
                 await withCheckedContinuation { continuation in
                     let mustWait = self.state.withLock { state in
-                        guard !Task.isCancelled, !state.isCancelled, state.events.isEmpty, !state.wantsProgress else {
-                            return false
-                        }
+                        guard !Task.isCancelled, !state.isCancelled, !self.hasBatch(state) else { return false }
                         state.waiter = continuation
                         return true
                     }

@@ -1,5 +1,6 @@
 import Documents
 import KubernetesAPI
+import Synchronization
 import Testing
 import Transport
 
@@ -71,8 +72,11 @@ struct CustomWatchTests {
         }
     }
 
-    @Test func tellTheEndOfAllObjectsBeforeTheirOwn() async throws {
+    @Test(arguments: [false, true])
+    func tellTheEndOfAllObjectsBeforeTheirOwn(cacheLags: Bool) async throws {
         try await TestServer.run { server in
+            let prefix = Array("/registry/stable.example.com/crontabs/".utf8)
+            if cacheLags { server.store.state.withLock { $0.slowPrefix = prefix } }
             try await self.define(server)
             var events = try await WatchedEvents(server, self.tabs + "?watch=1")
             _ = try await events.next()

@@ -45,9 +45,9 @@ extension ResourceService {
 
     /// Ends the watches of custom resources whose CRD has changed since they began, and forgets their lists.
     func endWatchesOfOldDefinitions() {
-        let kinds = Set(self.resources.resources.compactMap(\.custom))
-        self.watchCaches.keep(custom: kinds)
-        self.stored.listCache.keep(custom: kinds)
+        let served = self.resources.resources
+        self.watchCaches.keep(served)
+        self.stored.listCache.keep(custom: Set(served.compactMap(\.custom)))
     }
 
     private func watchOptions(_ call: ResourceCall) throws -> WatchQuery {

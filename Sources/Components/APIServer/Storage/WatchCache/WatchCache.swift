@@ -32,6 +32,9 @@ final class WatchCache: Sendable {
     }
 
     private static let pauseAfterFailure = Duration.milliseconds(200)
+    /// The longest time for which a cache that is about to end waits for changes that it lacks.
+    private static let catchUpTimeMax = Duration.seconds(5)
+    private static let catchUpInterval = Duration.milliseconds(50)
     /// The number from which watchers are many.
     private static let crowdMin = 64
 
@@ -193,6 +196,16 @@ final class WatchCache: Sendable {
             return (state.waiters.takeAll(), state.window?.revision)
         }
         for waiter in waiters { waiter.resume(returning: passed) }
+    }
+
+    /// Waits until the window has the changes that are in the store now. It gives up after a few seconds, because an
+    /// old etcd reports no progress, and a conversion webhook may be gone.
+    func catchUp(clock: any WallClock) async throws {
+        let revision = try await self.store.currentRevision()
+        try await becomesTrue(within: Self.catchUpTimeMax, every: Self.catchUpInterval, clock: clock) {
+            self.requestProgress()
+            return self.state.withLock { $0.window?.revision ?? 0 } >= revision
+        }
     }
 
     /// Stops following the store, and ends all watches once they have delivered the known changes.

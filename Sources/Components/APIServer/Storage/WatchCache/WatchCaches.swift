@@ -1,5 +1,6 @@
 internal import APIRules
 internal import Core
+internal import KubernetesAPI
 internal import Logging
 internal import Store
 internal import Synchronization
@@ -18,20 +19,26 @@ final class WatchCaches: Sendable {
         var custom: CustomKind?
     }
 
+    /// Work on one cache that takes a task of its own.
+    private enum Job {
+        case follow(WatchCache)
+        case catchUpAndEnd(WatchCache)
+    }
+
     private let store: any KeyValueStore
     private let budget: CacheBudget.Share
     let clock: any WallClock
     private let logger: Logger
     private let watchCaches = Mutex<[CacheKey: WatchCache]>([:])
-    private let started: AsyncStream<WatchCache>
-    private let starter: AsyncStream<WatchCache>.Continuation
+    private let jobs: AsyncStream<Job>
+    private let starter: AsyncStream<Job>.Continuation
 
     init(store: any KeyValueStore, budget: CacheBudget, clock: any WallClock, logger: Logger) {
         self.store = store
         self.budget = budget.watches
         self.clock = clock
         self.logger = logger
-        (self.started, self.starter) = AsyncStream.makeStream()
+        (self.jobs, self.starter) = AsyncStream.makeStream()
     }
 
     /// The cache of a resource; it begins to follow the store when it is first asked for.
@@ -46,7 +53,7 @@ final class WatchCaches: Sendable {
             watchCaches[key] = watchCache
             return (watchCache, true)
         }
-        if isNew { self.starter.yield(watchCache) }
+        if isNew { self.starter.yield(.follow(watchCache)) }
         return watchCache
     }
 
@@ -62,13 +69,25 @@ final class WatchCaches: Sendable {
     }
 
     /// Ends the watches of custom resources whose CRDs were deleted or have changed.
-    func keep(custom kinds: Set<CustomKind>) {
+    ///
+    /// After a change they end at once, and clients resume them under the new definition. A watch of a deleted CRD
+    /// cannot be resumed, so it first delivers the deletions of the objects.
+    /// - Parameter served: all resources that are served now.
+    func keep(_ served: [ResourceDefinition]) {
+        let kinds = Set(served.compactMap(\.custom))
         let over = self.watchCaches.withLock { watchCaches in
             let over = watchCaches.filter { watchCache in watchCache.key.custom.map { !kinds.contains($0) } ?? false }
             for key in over.keys { watchCaches[key] = nil }
             return over.values
         }
-        for watchCache in over { watchCache.end() }
+        for watchCache in over {
+            let resource = watchCache.codec.definition.groupResource
+            if served.contains(where: { $0.groupResource == resource }) {
+                watchCache.end()
+            } else {
+                self.starter.yield(.catchUpAndEnd(watchCache))
+            }
+        }
     }
 
     /// Ends the watches of clients.
@@ -81,12 +100,19 @@ final class WatchCaches: Sendable {
         await withDiscardingTaskGroup { group in
             group.addTask { await self.visitAll(every: Self.progressInterval) { $0.requestProgress() } }
             group.addTask { await self.visitAll(every: Self.ageInterval) { $0.age() } }
-            for await watchCache in self.started {
-                group.addTask {
-                    await Loop.run("watch caches") { await watchCache.run(logger: self.logger, clock: self.clock) }
-                }
-            }
+            for await job in self.jobs { group.addTask { await self.run(job) } }
             group.cancelAll()
+        }
+    }
+
+    private func run(_ job: Job) async {
+        switch job {
+        case .follow(let watchCache):
+            await Loop.run("watch caches") { await watchCache.run(logger: self.logger, clock: self.clock) }
+        case .catchUpAndEnd(let watchCache):
+            // The watches must also end if the store fails, which the cache reports by itself.
+            try? await watchCache.catchUp(clock: self.clock)
+            watchCache.end()
         }
     }
 
