@@ -35,7 +35,7 @@ package struct RunningCluster {
 
     private var restart: String {
         let stop = RemedyStep.martlet("stop", in: self.options.dataDirectory)
-        return "run `\(stop.command ?? "")`, and then this command again; containers go on running meanwhile"
+        return "\(stop.words), and then this command again; containers go on running meanwhile"
     }
 
     /// The message for a start that finds the cluster ready. It says if the cluster runs another executable, because

@@ -40,7 +40,7 @@ package struct Remedies: Codable, Sendable {
     /// - Parameter consequence: a clause that says what the forced start costs, if anything.
     package func forcedStart(which consequence: String? = nil) -> [RemedyStep] {
         var forced = self.martlet("up --detach --force-new-cluster")
-        if let consequence { forced.text = "run `\(forced.command ?? "")`, which \(consequence)" }
+        if let consequence { forced.text = "\(forced.words), which \(consequence)" }
         return [self.martlet("stop"), forced]
     }
 

@@ -26,7 +26,7 @@ package struct Finding: Hashable, Sendable {
             (error as? BootstrapError)?.finding ?? Finding(.startRefused, "the node does not start", cause: "\(error)")
         guard self.steps.isEmpty else { return }
         self.steps = [start]
-        self.steps[0].text = "mend that, then run `\(start.command ?? "")`"
+        self.steps[0].text = "mend that, then \(start.words)"
     }
 
     /// The steps as a sentence. It is derived from them, so that people and programs get the same advice.

@@ -115,7 +115,8 @@ package struct RemedyStep: Codable, Hashable, Sendable {
         }
     }
 
-    private var words: String {
+    /// The step as a part of a sentence, without its condition.
+    package var words: String {
         if let text { return text }
         let place = self.isOnControlPlane == true ? " on a control plane" : self.node.map { " on \($0)" } ?? ""
         let addition = self.arguments.map { ", with `\($0)`" } ?? ""
