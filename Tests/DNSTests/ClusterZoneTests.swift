@@ -38,10 +38,9 @@ struct ClusterZoneTests {
         ("_http._tcp.web~", .srv, "web~:80"),
         ("_dns._udp.web~", .srv, "web~:53"),
         ("_dns._tcp.web~", .srv, "NXDOMAIN"),
-        ("_http._tcp.web~", .a, "NODATA"),
+        ("_http._tcp.web~", .a, "10.96.0.7"),
         ("web~", .srv, "web~:53, web~:80"),
-        ("_tcp.web~", .srv, "NODATA"),
-        ("_tcp.old~", .srv, "NXDOMAIN"),
+        ("_tcp.web~", .srv, "NXDOMAIN"),
         ("7.0.96.10.in-addr.arpa", .ptr, "web~"),
         (Self.reverse(7, of: "fd000096"), .ptr, "web~"),
         ("db~", .a, "10.244.0.5, 10.244.0.6"),
@@ -94,8 +93,8 @@ struct ClusterZoneTests {
         #expect(reply.additionals.count == 4 && own.map(\.text) == ["10.244.0.5", "fd00:244::5"])
     }
 
-    @Test mutating func eachEndpointComesFirstInTurn() throws {
-        let first = try (0..<2).map { _ in try self.probe.reply(to: ServiceProbe.query("db~")).answers.first?.text }
+    @Test mutating func eachEndpointComesFirstSometimes() throws {
+        let first = try (0..<60).map { _ in try self.probe.reply(to: ServiceProbe.query("db~")).answers.first?.text }
         #expect(Set(first) == ["10.244.0.5", "10.244.0.6"])
     }
 
@@ -110,8 +109,9 @@ struct ClusterZoneTests {
     @Test mutating func namesFollowTheirObjects() throws {
         // A slice may come before its Service, and an address be in two Services.
         try self.probe.add(slice: "all", of: "all", "endpoints: [{addresses: [10.244.0.5], hostname: one}]")
-        #expect(try self.probe.ask("5.0.244.10.in-addr.arpa", .ptr) == "db-0.db~")
+        #expect(try self.probe.ask("all~") == "NXDOMAIN")
         try self.probe.add(service: "all", "clusterIP: None")
+        #expect(try self.probe.ask("all~") == "10.244.0.5")
         #expect(try self.probe.ask("5.0.244.10.in-addr.arpa", .ptr) == "db-0.db~, one.all~")
         try self.probe.add(slice: "v4", of: "db", "endpoints: [{addresses: [10.244.0.8]}]")
         #expect(try self.probe.ask("5.0.244.10.in-addr.arpa", .ptr) == "one.all~")
@@ -127,18 +127,21 @@ struct ClusterZoneTests {
         #expect(try self.probe.ask("default.svc.cluster.local") == "NXDOMAIN")
     }
 
-    @Test mutating func theSlicesOfServicesWithAnAddressAreNotKept() throws {
+    @Test mutating func endpointsHaveNamesBehindAServiceWithAnAddress() throws {
         let managed = "endpointslice.kubernetes.io/managed-by: endpointslice-controller.k8s.io"
-        let endpoints = "endpoints: [{addresses: [10.244.0.9]}]"
-        try self.probe.add(slice: "web", of: "web", labels: managed, endpoints)
         try self.probe.add(
-            slice: "idle",
-            of: "idle",
-            labels: managed + ", service.kubernetes.io/headless: ''",
-            endpoints
+            slice: "web",
+            of: "web",
+            labels: managed,
+            "endpoints: [{addresses: [10.244.0.9], hostname: a}]"
         )
-        #expect(self.probe.service.answers.zone.slices.count == 2)
-        #expect(try self.probe.ask("idle~") == "10.244.0.9")
+        #expect(try [self.probe.ask("a.web~"), self.probe.ask("web~")] == ["10.244.0.9", "10.96.0.7"])
+        #expect(try self.probe.ask("9.0.244.10.in-addr.arpa", .ptr) == "a.web~")
+    }
+
+    @Test mutating func aSliceOfNamesMakesAHeadlessServiceAnAlias() throws {
+        try self.probe.add(slice: "idle", of: "idle", "addressType: FQDN, endpoints: [{addresses: [db.example.org]}]")
+        #expect(try self.probe.ask("idle~", .cname) == "db.example.org.")
     }
 
     /// As after a restart of the server: a pod that is told that a name does not exist believes it for a while.

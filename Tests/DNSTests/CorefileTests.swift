@@ -90,6 +90,14 @@ struct CorefileTests {
         #expect(names.map { self.servers(for: $0, in: reader.corefile) } == ["192.0.2.1:53", "", "file 9984/30"])
     }
 
+    @Test(arguments: [
+        "kubernetes cluster.local {\nfallthrough\n}", "kubernetes {\nfallthrough cluster.local\n}",
+        "loadbalance weighted /etc/weights", "rewrite name a.test b.test answer value (.*) {1}",
+    ])
+    func whatIsFollowedOnlyInPartIsToldOf(lines: String) throws {
+        #expect(try CorefileReader(". {\n\(lines)\n}").problems.count == 1)
+    }
+
     @Test(arguments: [(". {\n cache\n", 1), (". {\n}\n}", 3), ("{", 1), ("a { b { c { d { } } } }", 1)])
     func bracesThatDoNotPairAreAnError(text: String, line: Int) {
         #expect(#expect(throws: CorefileDirective.Malformed.self) { try CorefileReader(text) }?.line == line)

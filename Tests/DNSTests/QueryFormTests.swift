@@ -14,7 +14,7 @@ struct QueryFormTests {
         try self.probe.add(slice: "a", of: "many", "ports: [{name: p, port: 1}], endpoints: [\(endpoints)]")
     }
 
-    @Test(arguments: [(nil, 512), (100, 512), (900, 900), (4096, 1232)] as [(UInt16?, Int)])
+    @Test(arguments: [(nil, 512), (100, 512), (900, 900), (3000, 3000)] as [(UInt16?, Int)])
     mutating func aReplyIsCutToTheSizeThatItsClientTakes(offered: UInt16?, limit: Int) throws {
         let query = try ServiceProbe.query("many~", size: offered)
         let reply = try self.probe.reply(to: query)
@@ -22,6 +22,16 @@ struct QueryFormTests {
         #expect(reply.extensions?.udpSizeBytesMax == (offered == nil ? nil : 1232))
         let whole = try self.probe.reply(to: query, overTCP: true)
         #expect(!whole.isTruncated && Set(whole.answers).count == 200)
+    }
+
+    @Test mutating func truncatedRepliesNameAllEndpointsInTime() throws {
+        var seen: Set<String> = []
+        for _ in 0..<300 {
+            let addresses = try self.probe.reply(to: ServiceProbe.query("many~")).answers.map(\.text)
+            #expect(Set(addresses).count == addresses.count)
+            seen.formUnion(addresses)
+        }
+        #expect(seen.count == 200)
     }
 
     @Test mutating func additionalRecordsAreLeftOutInSilence() throws {

@@ -6,6 +6,11 @@ import Testing
 
 /// The servers that the machine itself asks, which change with the network it is in.
 struct ResolverFileTests {
+    @Test func aLinkLocalServerKeepsItsLink() {
+        let servers = UpstreamServer.all(inResolvConf: "nameserver FE80::53%eth0\nnameserver 10.0.0.2%eth0\n")
+        #expect(servers.map(\.address) == ["fe80::53%eth0"])
+    }
+
     @Test func serversAreThoseThatTheFileNamesByNow() throws {
         let file = FileManager.default.temporaryDirectory.appending(path: "resolv-\(UUID().uuidString).conf")
         defer { try? FileManager.default.removeItem(at: file) }

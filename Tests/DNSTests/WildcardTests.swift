@@ -69,6 +69,6 @@ struct WildcardTests {
 
     @Test func aTemplateThatIsNotUnderstoodIsLeftOutWhole() throws {
         let reader = try CorefileReader(". {\ntemplate IN A {\nanswer \"{{ .Name }} 60 IN A {{ .Remote }}\"\n}\n}")
-        #expect(reader.corefile.templates.isEmpty && reader.problems.count == 1)
+        #expect(reader.corefile.blocks.allSatisfy(\.templates.isEmpty) && reader.problems.count == 1)
     }
 }

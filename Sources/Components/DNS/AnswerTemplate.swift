@@ -22,8 +22,6 @@ struct AnswerTemplate: Equatable, Sendable {
         "NOERROR": .noError, "NXDOMAIN": .nameError, "SERVFAIL": .serverFailure, "REFUSED": .refused,
     ]
 
-    /// The zones of its server block.
-    let block: [WireName]
     private let type: DNSType
     private let zones: [WireName]
     private var patterns: [NamePattern] = []
@@ -40,7 +38,6 @@ struct AnswerTemplate: Equatable, Sendable {
         guard words.count == 2 + named.count, ["IN", "ANY"].contains(words[0]), let type = Self.types[words[1]] else {
             throw plugin
         }
-        self.block = zones
         self.type = type
         self.zones = named.isEmpty ? zones : named
         for option in plugin.block where !self.read(option) { throw option }

@@ -38,12 +38,12 @@ struct ClusterZone: Sendable {
         if let old {
             self.services[key] = nil
             self.count(-1, in: key.namespace)
-            for entry in self.addressed(by: old) { self.disown(entry) }
+            self.disown(old)
         }
         guard let new else { return }
         self.services[new.key] = new
         self.count(1, in: key.namespace)
-        for entry in self.addressed(by: new) { self.own(entry) }
+        self.own(new)
     }
 
     /// Adds or updates an EndpointSlice, or removes it if `new` is nil.
@@ -54,11 +54,11 @@ struct ClusterZone: Sendable {
         if let old, var others = self.slices.removeValue(forKey: old.key) {
             if let index = others.firstIndex(of: old) { others.remove(at: index) }
             if let first = others.first { self.slices[first.key] = others }
-            if self.services[old.key]?.isHeadless == true { self.disown(old) }
+            self.disown(old)
         }
         guard let new else { return }
         self.slices[new.key, default: []].append(new)
-        if self.services[new.key]?.isHeadless == true { self.own(new) }
+        self.own(new)
     }
 
     /// Replaces all Services.
@@ -75,10 +75,6 @@ struct ClusterZone: Sendable {
         for name in Set(self.namedSlices.keys).subtracting(all.lazy.map(\.name)) { self.setSlice(nil, named: name) }
         for (name, entry) in all { self.setSlice(entry, named: name) }
         self.listed.slices = true
-    }
-
-    private func addressed(by service: ZoneEntry) -> [ZoneEntry] {
-        service.isHeadless ? self.slices[service.key] ?? [] : [service]
     }
 
     private mutating func count(_ change: Int, in namespace: ZoneEntry.Key) {

@@ -7,6 +7,8 @@ struct Corefile: Equatable, Sendable {
         /// The TTL of the cluster's records, and of negative answers for its names.
         var timeToLiveSeconds: UInt32 = 5
         var answersForPods = true
+        /// The domains that the plugin names. The cluster's own is served even if it is not among them.
+        var domains: [WireName] = []
     }
 
     /// The `cache` plugin.
@@ -14,6 +16,8 @@ struct Corefile: Equatable, Sendable {
         struct Limits: Equatable, Sendable {
             var capacity = 9984
             var secondsMax: UInt32
+            /// The zones whose answers of this kind are not cached.
+            var exceptions: [WireName] = []
         }
 
         var success = Limits(secondsMax: 3600)
@@ -34,10 +38,15 @@ struct Corefile: Equatable, Sendable {
         var cache: Cache?
     }
 
-    /// The records of a name in a `hosts` plugin.
-    struct Host: Equatable, Sendable {
-        var addresses: [IPAddress] = []
-        var timeToLiveSeconds: UInt32
+    /// The plugins of a server block that act before the cluster's names are looked up, for one of its zones.
+    struct ServerBlock: Equatable, Sendable {
+        var zone = WireName()
+        /// The `rewrite name` rules, of which the first that matches counts.
+        var rewrites: [NameRewrite] = []
+        var templates: [AnswerTemplate] = []
+        var hosts = HostTable()
+        /// The `loadbalance` plugin.
+        var shufflesAddresses = false
     }
 
     /// The address of the `prometheus` plugin; without a host it is that of the DNS server.
@@ -47,29 +56,27 @@ struct Corefile: Equatable, Sendable {
     }
 
     /// The settings without a ConfigMap: the node's own servers, cached for as long as kubeadm's Corefile says.
-    static let standard = Corefile(routes: [
-        Route(
-            usesResolverFile: true,
-            isSequential: true,
-            cache: Cache(success: .init(secondsMax: 30), denial: .init(secondsMax: 30))
-        )
-    ])
+    static let standard = Corefile(
+        routes: [
+            Route(
+                usesResolverFile: true,
+                isSequential: true,
+                cache: Cache(success: .init(secondsMax: 30), denial: .init(secondsMax: 30))
+            )
+        ],
+        blocks: [ServerBlock(shufflesAddresses: true)]
+    )
 
     var kubernetes = Kubernetes()
     /// The routes, longest zone first.
     var routes: [Route] = []
-    var hosts: [WireName: Host] = [:]
-    /// The `rewrite name` rules, of which the first that matches counts.
-    var rewrites: [NameRewrite] = []
-    var templates: [AnswerTemplate] = []
-    /// The zones of all server blocks.
-    var zones: [WireName] = []
+    /// The server blocks, longest zone first.
+    var blocks: [ServerBlock] = []
     var metrics: MetricsAddress?
 
-    /// True if a name belongs to a server block: to one of its zones, and to no longer zone of another block.
-    func isName(_ name: WireName, in block: [WireName]) -> Bool {
-        guard let depth = block.compactMap(name.depth).min() else { return false }
-        return !self.zones.contains { name.depth(below: $0) ?? depth < depth }
+    /// The server block that a name belongs to.
+    func block(for name: WireName) -> ServerBlock? {
+        self.blocks.first { name.depth(below: $0.zone) != nil }
     }
 
     /// The index of the route for a name outside the cluster.

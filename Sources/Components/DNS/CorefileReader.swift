@@ -3,10 +3,12 @@ internal import Core
 /// Parses a Corefile. A line that is not understood is skipped and reported; all other lines take effect.
 struct CorefileReader {
     /// Plugins and options that ask for what this server does anyway, or that only concern CoreDNS's own pod.
-    private static let needless: Set<String> = ["errors", "health", "ready", "loop", "reload", "loadbalance"]
+    private static let needless: Set<String> = ["errors", "health", "ready", "loop", "reload"]
     private static let needlessInForward: Set<String> = [
         "max_concurrent", "prefer_udp", "expire", "max_fails", "health_check",
     ]
+
+    private static let reverseZones = WireName(known: "arpa")
 
     /// The limit on routes, because every forwarded query searches them.
     private static let routesMax = 2000
@@ -22,11 +24,14 @@ struct CorefileReader {
                 self.passOver(server, "is beyond the limit of zones")
                 continue
             }
-            self.corefile.zones += zones
             if !zones.isEmpty { self.read(server.block, zones: zones) }
         }
         // A Corefile that has only stub domains adds them to the default settings.
-        if !self.corefile.zones.contains(WireName()) { self.corefile.routes += Corefile.standard.routes }
+        if !self.corefile.blocks.contains(where: { $0.zone == WireName() }) {
+            self.corefile.routes += Corefile.standard.routes
+            self.corefile.blocks += Corefile.standard.blocks
+        }
+        self.corefile.blocks.sort { $0.zone.bytes.count > $1.zone.bytes.count }
         self.corefile.routes.sort { $0.zone.bytes.count > $1.zone.bytes.count }
     }
 
@@ -51,19 +56,24 @@ struct CorefileReader {
     private mutating func read(_ plugins: [CorefileDirective], zones: [WireName]) {
         var routes: [Corefile.Route] = []
         var cache: Corefile.Cache? = nil
+        var block = Corefile.ServerBlock()
         for plugin in plugins where !Self.needless.contains(plugin.name) {
             switch plugin.name {
             case "forward": routes += self.route(plugin).map { [$0] } ?? []
             case "cache": cache = self.cache(plugin)
-            case "kubernetes": self.readKubernetes(plugin)
-            case "hosts": self.readHosts(plugin)
-            case "rewrite": self.readRewrite(plugin, zones: zones)
-            case "template": self.readTemplate(plugin, zones: zones)
+            case "kubernetes": self.readKubernetes(plugin, zones: zones)
+            case "hosts": block.hosts = self.hosts(plugin)
+            case "rewrite": block.rewrites += self.rewrite(plugin).map { [$0] } ?? []
+            case "template": block.templates += self.template(plugin, zones: zones).map { [$0] } ?? []
+            case "loadbalance" where ["", "round_robin"].contains(plugin.arguments.joined()) && plugin.block.isEmpty:
+                block.shufflesAddresses = true
             case "prometheus": self.readPrometheus(plugin)
             default: self.passOver(plugin)
             }
         }
         for zone in zones {
+            block.zone = zone
+            self.corefile.blocks.append(block)
             for var route in routes {
                 if zone.depth(below: route.zone) != nil { route.zone = zone }
                 route.cache = cache
@@ -119,8 +129,8 @@ struct CorefileReader {
             if kind != "success", kind != "denial" {
                 self.passOver(option)
             } else if option.name == "disable" {
-                // kubeadm lists zones here to exclude the cluster's names, which this server never caches anyway.
                 if option.arguments.count == 1 { cache[keyPath: limits].capacity = 0 }
+                cache[keyPath: limits].exceptions += option.arguments.dropFirst().compactMap { WireName($0) }
             } else if numbers.count == option.arguments.count, (1...2).contains(numbers.count) {
                 cache[keyPath: limits].capacity = Int(numbers[0])
                 if numbers.count == 2 { cache[keyPath: limits].secondsMax = numbers[1] }
@@ -131,8 +141,18 @@ struct CorefileReader {
         return cache
     }
 
-    private mutating func readKubernetes(_ plugin: CorefileDirective) {
-        for option in plugin.block where option.name != "fallthrough" {
+    private mutating func readKubernetes(_ plugin: CorefileDirective, zones: [WireName]) {
+        func isReverse(_ word: String) -> Bool {
+            CIDR(word) != nil || WireName(word)?.depth(below: Self.reverseZones) != nil
+        }
+        let named = plugin.arguments.filter { !isReverse($0) }.compactMap { WireName($0) }
+        let domains = plugin.arguments.isEmpty ? zones.filter { !isReverse($0.text) } : named
+        self.corefile.kubernetes.domains += domains.filter { $0 != WireName() }
+        for option in plugin.block {
+            // Addresses that the cluster does not know are always forwarded, and its own names never.
+            if option.name == "fallthrough", !option.arguments.isEmpty, option.arguments.allSatisfy(isReverse) {
+                continue
+            }
             if let seconds = Self.timeToLive(option), seconds <= 3600 {
                 self.corefile.kubernetes.timeToLiveSeconds = seconds
             } else if option.words == ["pods", "insecure"] || option.words == ["pods", "disabled"] {
@@ -143,32 +163,42 @@ struct CorefileReader {
         }
     }
 
-    private mutating func readHosts(_ plugin: CorefileDirective) {
+    private mutating func hosts(_ plugin: CorefileDirective) -> HostTable {
         if !plugin.arguments.isEmpty { self.passOver(plugin, "names a file, which is not read") }
-        let seconds = plugin.block.compactMap(Self.timeToLive).last ?? 3600
-        for option in plugin.block where Self.timeToLive(option) == nil {
-            guard !["fallthrough", "reload", "no_reverse"].contains(option.name) else { continue }
+        var table = HostTable()
+        for option in plugin.block where !["fallthrough", "reload"].contains(option.name) {
             let names = option.arguments.compactMap { WireName($0) }
-            guard let address = IPAddress(option.name), !names.isEmpty else {
+            if let seconds = Self.timeToLive(option) {
+                table.timeToLiveSeconds = seconds
+            } else if option.name == "no_reverse" {
+                table.answersForAddresses = false
+            } else if let address = IPAddress(option.name), !names.isEmpty {
+                table.add(address, names: names)
+            } else {
                 self.passOver(option, "is no address with names")
-                continue
-            }
-            for name in names {
-                self.corefile.hosts[name, default: .init(timeToLiveSeconds: seconds)].addresses.append(address)
             }
         }
+        return table
     }
 
-    private mutating func readRewrite(_ plugin: CorefileDirective, zones: [WireName]) {
-        guard let rewrite = NameRewrite(plugin, zones: zones) else { return self.passOver(plugin) }
-        self.corefile.rewrites.append(rewrite)
+    private mutating func rewrite(_ plugin: CorefileDirective) -> NameRewrite? {
+        let words = plugin.arguments + plugin.block.flatMap(\.words)
+        guard let rewrite = NameRewrite(plugin) else {
+            self.passOver(plugin)
+            return nil
+        }
+        if zip(words, words.dropFirst()).contains(where: { $0 == "answer" && $1 == "value" }) {
+            self.passOver(plugin, "is followed without its answer value")
+        }
+        return rewrite
     }
 
-    private mutating func readTemplate(_ plugin: CorefileDirective, zones: [WireName]) {
+    private mutating func template(_ plugin: CorefileDirective, zones: [WireName]) -> AnswerTemplate? {
         do {
-            self.corefile.templates.append(try AnswerTemplate(plugin, zones: zones))
+            return try AnswerTemplate(plugin, zones: zones)
         } catch {
             self.passOver(error, "is not supported, so the template is left out")
+            return nil
         }
     }
 

@@ -48,7 +48,7 @@ struct DatagramLoop: Sendable {
         var poller = Poller()
         for socket in self.sockets { _ = poller.add(socket.descriptor, for: .reading) }
         let stopPosition = poller.add(stop, for: .reading)
-        var batch = DatagramBatch(sizeBytesMax: UInt16(DNSReply.datagramSizeBytesMax))
+        var batch = DatagramBatch(sizeBytesMax: UInt16(DNSReply.receivedSizeBytesMax))
         var exchange = DNSExchange()
         while true {
             try poller.wait()
@@ -67,6 +67,10 @@ struct DatagramLoop: Sendable {
                     switch self.responder.respond(to: &exchange, now: start) {
                     case .ignored:
                         continue
+                    case .answered where exchange.reply.bytes.count > DNSReply.receivedSizeBytesMax:
+                        // The batch has room only for replies of the usual size.
+                        socket.send(exchange.reply.bytes, to: peer)
+                        answered += 1
                     case .answered:
                         batch.reply(at: index, with: exchange.reply.bytes)
                         answered += 1

@@ -24,7 +24,7 @@ final class Forwarder: Sendable {
     /// Timeout for one upstream server.
     private static let timeout = Duration.seconds(2)
     private static let connectTimeout = TimeAmount.seconds(2)
-    /// The number of servers that are tried for one question. The client has given up by then.
+    /// The number of queries that are sent for one question. The client has given up by then.
     private static let attemptsMax = 3
     /// The time for which a server that gave no answer is asked last.
     private static let disgrace = Duration.seconds(30)
@@ -48,9 +48,10 @@ final class Forwarder: Sendable {
         self.clock = clock
     }
 
-    /// The answer of the first of a route's servers that gives one.
+    /// The answer of the first of a route's servers that gives one. Each may be asked twice, since datagrams get lost.
     func ask(_ question: UpstreamQuestion, by route: Corefile.Route) async -> Response? {
-        for server in self.servers(of: route).prefix(Self.attemptsMax) where !Task.isCancelled {
+        let servers = self.servers(of: route)
+        for server in (servers + servers).prefix(Self.attemptsMax) where !Task.isCancelled {
             let start = self.clock.steady()
             let answer = try? await self.clock.withTimeout(Self.timeout) {
                 try await Self.ask(question, of: server, overTCP: route.forcesTCP)

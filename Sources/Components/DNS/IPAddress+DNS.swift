@@ -3,9 +3,10 @@ internal import NIOCore
 
 /// The form of an address in a DNS label.
 extension IPAddress {
-    /// The label of a pod, and of an endpoint without a hostname: `10-244-0-5`, `2001-db8--5`.
+    /// The label of a pod, and of an endpoint without a hostname: `10-244-0-5`, `2001-db8--5`, `2001-db8--0`.
     var label: String {
-        String(self.description.map { $0 == "." || $0 == ":" ? "-" : $0 })
+        let label = String(self.description.map { $0 == "." || $0 == ":" ? "-" : $0 })
+        return label.hasSuffix("-") ? label + "0" : label
     }
 
     /// The inverse of `label`.

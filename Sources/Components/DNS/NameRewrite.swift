@@ -10,19 +10,16 @@ struct NameRewrite: Equatable, Sendable {
         case regex(NamePattern, to: String)
     }
 
-    /// The zones of its server block.
-    let block: [WireName]
     private let change: Change
 
     /// Reads `rewrite [stop] name [KIND] FROM TO [answer …]`, whose words may be in a block; nil for anything else.
-    init?(_ plugin: CorefileDirective, zones: [WireName]) {
+    init?(_ plugin: CorefileDirective) {
         let all = (plugin.arguments + plugin.block.flatMap(\.words)).map(CorefileDirective.unquoted)
         var words = Array(all.trimmingPrefix(["stop"]).prefix { $0 != "answer" })
         if words.count == 3 { words.insert("exact", at: 1) }
         guard words.count == 4, words[0] == "name", let change = Self.change(words[1], words[2], to: words[3]) else {
             return nil
         }
-        self.block = zones
         self.change = change
     }
 

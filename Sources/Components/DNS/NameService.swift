@@ -65,12 +65,12 @@ struct NameService: Sendable {
             exchange.reply.finish(code, to: exchange.query)
             return .answered
         }
-        for rewrite in self.corefile.rewrites where !exchange.isRewritten {
-            guard let name = rewrite.apply(to: exchange.query.name) else { continue }
-            guard self.corefile.isName(exchange.query.name, in: rewrite.block) else { continue }
-            return .pending(.follow(name, aliasSeconds: nil))
+        let block = self.corefile.block(for: exchange.query.name) ?? Corefile.ServerBlock()
+        exchange.reply.shufflesAddresses = block.shufflesAddresses
+        for rewrite in block.rewrites where !exchange.isRewritten {
+            if let name = rewrite.apply(to: exchange.query.name) { return .pending(.follow(name, aliasSeconds: nil)) }
         }
-        return self.answer(exchange.query, into: &exchange.reply, at: now)
+        return self.answer(exchange.query, in: block, into: &exchange.reply, at: now)
     }
 
     /// Caches an answer, unless its route has changed since it was asked for.
@@ -81,6 +81,8 @@ struct NameService: Sendable {
         now: Instant
     ) {
         guard let index = self.corefile.routes.firstIndex(of: route) else { return }
+        let exceptions = (answer.isDenial ? route.cache?.denial : route.cache?.success)?.exceptions ?? []
+        guard !exceptions.contains(where: { question.name.depth(below: $0) != nil }) else { return }
         if answer.isDenial {
             self.caches[index].denial.insert(answer, for: question, storedAt: now)
         } else {
@@ -88,16 +90,17 @@ struct NameService: Sendable {
         }
     }
 
-    private mutating func answer(_ query: borrowing DNSQuery, into reply: inout DNSReply, at now: Instant) -> Outcome {
-        for template in self.corefile.templates {
+    private mutating func answer(
+        _ query: borrowing DNSQuery,
+        in block: Corefile.ServerBlock,
+        into reply: inout DNSReply,
+        at now: Instant
+    ) -> Outcome {
+        for template in block.templates {
             guard let answer = template.answer(query.name, type: query.type) else { continue }
-            guard self.corefile.isName(query.name, in: template.block) else { continue }
             return Self.give(answer, to: query, in: &reply)
         }
-        if let host = self.corefile.hosts[query.name] {
-            for address in host.addresses {
-                reply.add(address: address.bytes[...], for: query.type, seconds: host.timeToLiveSeconds)
-            }
+        if block.hosts.answer(query, into: &reply) {
             reply.finish(.noError, to: query, isAuthoritative: true)
             return .answered
         }
@@ -105,11 +108,11 @@ struct NameService: Sendable {
         switch finding {
         case .elsewhere:
             return self.answerFromCache(query, into: &reply, at: now)
-        case .alias(let name):
+        case .alias(let name) where [.a, .aaaa, .cname].contains(query.type):
             let seconds = self.corefile.kubernetes.timeToLiveSeconds
-            guard query.asks(.cname) else { return .pending(.follow(name, aliasSeconds: seconds)) }
+            guard query.type == .cname else { return .pending(.follow(name, aliasSeconds: seconds)) }
             reply.add(.cname, seconds: seconds) { $0 += name.bytes + [0] }
-        case .exists, .noSuchName:
+        case .exists, .noSuchName, .alias:
             guard reply.answerCount == 0, !reply.isFull else { break }
             // Clients cache negative answers, so none is given before the zone has been listed.
             guard self.answers.zone.isKnown else {
@@ -126,7 +129,7 @@ struct NameService: Sendable {
         -> Outcome
     {
         if let (name, seconds) = answer.alias {
-            guard query.asks(.cname) else { return .pending(.follow(name, aliasSeconds: seconds)) }
+            guard query.type == .cname else { return .pending(.follow(name, aliasSeconds: seconds)) }
             reply.add(.cname, seconds: seconds) { $0 += name.bytes + [0] }
         }
         for (address, seconds) in answer.addresses {

@@ -53,6 +53,15 @@ struct PreparedAnswer: Sendable {
     /// The approximate memory size of the answer.
     var sizeBytes: Int { 400 + self.bytes.count + self.records.count * MemoryLayout<Record>.stride }
 
+    /// Returns a record's data if it is one of the addresses that a question of this type asks for.
+    func address(in record: Record, asked type: DNSType) -> ArraySlice<UInt8>? {
+        guard record.section == .answer, self.bytes[number: record.secondsOffset - 4] == type.rawValue else {
+            return nil
+        }
+        let data = self.bytes[record.secondsOffset + 6..<record.range.upperBound]
+        return type == .a && data.count == 4 || type == .aaaa && data.count == 16 ? data : nil
+    }
+
     private mutating func findRecords() {
         var start = self.end(ofNameAt: DNSQuery.nameOffset) + 4
         for section in [DNSReply.Section.answer, .authority, .additional] {

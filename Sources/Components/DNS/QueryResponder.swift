@@ -124,6 +124,7 @@ final class QueryResponder: Sendable {
             message.answers.insert(alias, at: 0)
             // The Service exists whatever becomes of its target: NXDOMAIN would send the client down its search list.
             message.responseCode = .noError
+            message.authorities = []
         } else {
             for index in message.answers.indices where message.answers[index].name == target {
                 message.answers[index].name = question.name

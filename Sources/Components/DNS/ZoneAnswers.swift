@@ -1,7 +1,7 @@
 internal import Core
 internal import DNSMessages
 
-/// Writes the records of one name of a `ClusterZone`, as DNS-Based Service Discovery 1.1.0 has them.
+/// Writes the records of one name of a `ClusterZone`, as CoreDNS' plugin `kubernetes` has them.
 ///
 /// The names of Services and their endpoints, and names that do not exist, take no allocation.
 struct ZoneAnswers: Sendable {
@@ -10,7 +10,7 @@ struct ZoneAnswers: Sendable {
         /// The name exists; the records of the type, if it has any, have been written.
         case exists
         case noSuchName
-        /// The name belongs to an ExternalName Service, and is an alias for the given name.
+        /// The name is an alias for the given name, as that of an ExternalName Service is.
         case alias(WireName)
         /// The zone is not authoritative for the name.
         case elsewhere
@@ -30,18 +30,20 @@ struct ZoneAnswers: Sendable {
     var settings = Corefile.Kubernetes()
     /// The buffer in which names are looked up.
     private var key = ZoneEntry.Key()
-    private var turn = 0
+    /// The domain of the name that was looked up last, in which its answer names hosts.
+    private var domain: WireName
 
     init(_ zone: ClusterZone) {
         self.zone = zone
+        self.domain = zone.domain
     }
 
     private var seconds: UInt32 { self.settings.timeToLiveSeconds }
 
     mutating func answer(_ query: borrowing DNSQuery, into reply: inout DNSReply) -> Finding {
-        guard let depth = query.name.depth(below: self.zone.domain) else {
-            return self.answerReverse(query, into: &reply)
-        }
+        self.domain = self.settings.domains.first { query.name.depth(below: $0) != nil } ?? self.zone.domain
+        guard let depth = query.name.depth(below: self.domain) else { return self.answerReverse(query, into: &reply) }
+        reply.shufflesAddresses = true
         guard depth > 0 else { return self.answerApex(query, into: &reply) }
         let top = query.name.offset(ofLabel: depth - 1)
         if query.name.has(Labels.service, at: top) {
@@ -49,7 +51,7 @@ struct ZoneAnswers: Sendable {
             self.key.assign(query.name.bytes[query.name.offset(ofLabel: max(0, depth - 3))..<top])
             guard depth > 2 else { return self.zone.namespaces[self.key] == nil ? .noSuchName : .exists }
             guard let service = self.zone.services[self.key] else { return .noSuchName }
-            return self.answer(query, of: service, depth: depth - 3, into: &reply)
+            return depth > 5 ? .noSuchName : self.answer(query, of: service, depth: depth - 3, into: &reply)
         }
         if query.name.has(Labels.pod, at: top), self.settings.answersForPods {
             guard depth > 2 else { return .exists }
@@ -58,14 +60,14 @@ struct ZoneAnswers: Sendable {
             return .exists
         }
         guard depth == 1, query.name.has(Labels.version, at: 0) else { return .noSuchName }
-        if query.asks(.txt) { reply.add(.txt, seconds: self.seconds) { $0 += [5] + "1.1.0".utf8 } }
+        if query.type == .txt { reply.add(.txt, seconds: self.seconds) { $0 += [5] + "1.1.0".utf8 } }
         return .exists
     }
 
     /// Adds the SOA record, which tells resolvers how long to cache a negative answer (RFC 2308 §3).
     func addAuthority(for query: borrowing DNSQuery, to section: DNSReply.Section, of reply: inout DNSReply) {
-        guard query.name.depth(below: self.zone.domain) != nil else { return }
-        let offset = query.name.bytes.count - self.zone.domain.bytes.count
+        guard query.name.depth(below: self.domain) != nil else { return }
+        let offset = query.name.bytes.count - self.domain.bytes.count
         let pointer = 0xC000 | UInt16(DNSQuery.nameOffset + offset)
         reply.add(.soa, to: section, owner: (query.name.bytes[..<0], offset), seconds: self.seconds) { data in
             data += Labels.server.bytes
@@ -78,15 +80,15 @@ struct ZoneAnswers: Sendable {
     }
 
     private func answerApex(_ query: borrowing DNSQuery, into reply: inout DNSReply) -> Finding {
-        if query.asks(.soa) { self.addAuthority(for: query, to: .answer, of: &reply) }
-        if query.asks(.ns) {
-            reply.add(.ns, seconds: self.seconds) { $0 += Labels.server.bytes + self.zone.domain.bytes + [0] }
+        if query.type == .soa { self.addAuthority(for: query, to: .answer, of: &reply) }
+        if query.type == .ns {
+            reply.add(.ns, seconds: self.seconds) { $0 += Labels.server.bytes + self.domain.bytes + [0] }
         }
         return .exists
     }
 
-    /// - Parameter depth: the number of labels before the Service's name.
-    private mutating func answer(
+    /// - Parameter depth: the number of labels before the Service's name: 1 for an endpoint, and 2 for a port.
+    private func answer(
         _ query: borrowing DNSQuery,
         of service: ZoneEntry,
         depth: Int,
@@ -94,75 +96,49 @@ struct ZoneAnswers: Sendable {
     ) -> Finding {
         if let alias = service.alias { return depth == 0 ? .alias(WireName(bytes: Array(alias))) : .noSuchName }
         let prefix = query.name.bytes[..<query.name.offset(ofLabel: depth)]
-        // A headless Service without a ready endpoint has no slice here, and so does not exist.
-        let slices = service.isHeadless ? self.zone.slices[service.key] ?? [] : nil
-        func forEachPart(_ body: (ZoneEntry) -> Void) {
-            if let slices { slices.forEach(body) } else { body(service) }
-        }
+        // Endpoints have names behind any Service. A headless one without a ready endpoint does not exist.
+        let slices = service.isHeadless || depth == 1 ? self.zone.slices[service.key] ?? [] : nil
+        let match = HostMatch(service: service, slices: slices, prefix: prefix, isOfPort: depth == 2)
         var exists = false
-        forEachPart { part in
-            exists = self.addRecords(of: part, at: prefix, asked: query.type, to: &reply) || exists
+        match.forEachHost { host, _ in
+            exists = true
+            reply.add(address: host.value, for: query.type, seconds: self.seconds)
         }
-        if query.type == .srv, reply.answerCount > 0 {
-            forEachPart { self.addTargetAddresses(of: $0, at: prefix, to: &reply) }
-        } else if query.type == .a || query.type == .aaaa, reply.answerCount > 1 {
-            self.turn = (self.turn + 1) & 0xFFFF_FFFF
-            reply.rotateAnswers(turn: self.turn)
-        }
-        return exists ? .exists : .noSuchName
+        if query.type == .srv { self.addTargets(of: match, to: &reply) }
+        if exists { return .exists }
+        let alias = depth == 0 ? slices?.lazy.compactMap(\.alias).first : nil
+        return alias.map { .alias(WireName(bytes: Array($0))) } ?? .noSuchName
     }
 
-    /// Adds the records that a Service or slice has for `prefix`, the labels before the Service's name. Returns false
-    /// if it has no such name.
-    private func addRecords(
-        of part: ZoneEntry,
-        at prefix: ArraySlice<UInt8>,
-        asked: DNSType,
-        to reply: inout DNSReply
-    ) -> Bool {
-        var exists = false
-        for host in part.items(.host, named: prefix) {
-            exists = true
-            guard !reply.isFull else { break }
-            reply.add(address: host.value, for: asked, seconds: self.seconds)
-        }
-        guard !exists || prefix.isEmpty && asked == .srv else { return true }
-        for port in part.items(.port) {
-            guard prefix.isEmpty || port.name == prefix else {
-                // `_tcp` has names below it, so it exists (RFC 8020).
-                exists = exists || port.name.first.map { port.name.dropFirst(1 + Int($0)) } == prefix
-                continue
-            }
-            exists = true
-            guard asked == .srv || asked == .any else { continue }
-            for host in part.items(.host) {
-                guard !reply.isFull else { return true }
-                guard self.canName(host.name, in: part) else { continue }
+    /// Adds the SRV records, and the addresses of their targets, which spares clients a query for each.
+    private func addTargets(of match: HostMatch, to reply: inout DNSReply) {
+        let weight = max(1, 100 / max(1, match.targetCount))
+        match.forEachHost { host, part in
+            guard !reply.isFull, self.canName(host.name, in: part) else { return }
+            for port in match.ports(of: part) {
+                guard !reply.isFull else { return }
                 reply.add(.srv, seconds: self.seconds) { data in
-                    // Priority 0, weight 100. A target is never compressed (RFC 2782).
-                    data.append(number: UInt32(100))
+                    // The priority is 0. A target is never compressed (RFC 2782).
+                    data.append(number: UInt32(weight))
                     data += port.value
                     self.append(host.name, in: part, to: &data)
                 }
             }
         }
-        return exists
-    }
-
-    /// Adds the addresses of SRV records' targets, which spares their clients a query for each.
-    private func addTargetAddresses(of part: ZoneEntry, at prefix: ArraySlice<UInt8>, to reply: inout DNSReply) {
-        guard prefix.isEmpty || part.items(.port).contains(where: { $0.name == prefix }) else { return }
-        for host in part.items(.host) where !reply.isFull && self.canName(host.name, in: part) {
+        match.forEachHost { host, part in
+            guard !reply.isFull, match.hasPort(part), self.canName(host.name, in: part) else { return }
             let type = host.value.count == 4 ? DNSType.a : .aaaa
-            reply.add(type, to: .additional, owner: (host.name, prefix.count), seconds: self.seconds) {
+            reply.add(type, to: .additional, owner: (host.name, match.prefix.count), seconds: self.seconds) {
                 $0 += host.value
             }
         }
     }
 
-    private func answerReverse(_ query: borrowing DNSQuery, into reply: inout DNSReply) -> Finding {
-        guard query.asks(.ptr), let address = UInt128(reverseName: query.name) else { return .elsewhere }
-        let owners = self.zone.owners(of: address)
+    private mutating func answerReverse(_ query: borrowing DNSQuery, into reply: inout DNSReply) -> Finding {
+        guard query.type == .ptr, let address = UInt128(reverseName: query.name) else { return .elsewhere }
+        self.domain = self.settings.domains.first ?? self.zone.domain
+        let all = self.zone.owners(of: address)
+        let owners = all.first(where: \.hasClusterIP).map { [$0] } ?? all
         for owner in owners where !reply.isFull {
             for host in owner.items(.host) where !reply.isFull && UInt128(mapping: host.value) == address {
                 guard self.canName(host.name, in: owner) else { continue }
@@ -174,7 +150,7 @@ struct ZoneAnswers: Sendable {
 
     /// False if the host's full name would be too long, which can happen under a long cluster domain.
     private func canName(_ host: ArraySlice<UInt8>, in part: ZoneEntry) -> Bool {
-        host.count + part.key.labels.count + Labels.service.bytes.count + self.zone.domain.bytes.count
+        host.count + part.key.labels.count + Labels.service.bytes.count + self.domain.bytes.count
             < DNSName.sizeBytesMax
     }
 
@@ -182,12 +158,7 @@ struct ZoneAnswers: Sendable {
         data += host
         data += part.key.labels
         data += Labels.service.bytes
-        data += self.zone.domain.bytes
+        data += self.domain.bytes
         data.append(0)
     }
-}
-
-extension DNSQuery {
-    /// True if records of a type answer it.
-    func asks(_ type: DNSType) -> Bool { self.type == type || self.type == .any }
 }

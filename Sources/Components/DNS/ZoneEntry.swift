@@ -40,7 +40,7 @@ struct ZoneEntry: Equatable, Sendable {
     enum Kind: UInt8 {
         /// The mark of a Service whose addresses are those of its slices.
         case headless
-        /// The value is the `externalName`.
+        /// The value is a Service's `externalName`, or the first ready address of a slice of the type FQDN.
         case alias
         /// `_<port>._<protocol>`, empty for an unnamed port, and its number.
         case port
@@ -84,6 +84,8 @@ struct ZoneEntry: Equatable, Sendable {
     /// True if it has no items, and so stands for no name.
     var isEmpty: Bool { self.bytes.count == 1 + Int(self.bytes[0]) }
     var isHeadless: Bool { self.items(.headless).contains { _ in true } }
+    /// True for a Service with ClusterIPs, whose hosts have no names.
+    var hasClusterIP: Bool { self.items(.host).first { _ in true }?.name.isEmpty == true }
     /// The entry's addresses, without duplicates.
     var addresses: Set<UInt128> { Set(self.items(.host).lazy.map { UInt128(mapping: $0.value) }) }
     var alias: ArraySlice<UInt8>? { self.items(.alias).first { _ in true }?.value }
@@ -106,7 +108,7 @@ struct ZoneEntry: Equatable, Sendable {
         let texts = spec.clusterIPs.isEmpty ? [spec.clusterIP] : spec.clusterIPs
         let addresses = texts.compactMap(IPAddress.init(_:))
         if spec.type == .externalName {
-            if let target = WireName(spec.externalName) { self.add(.alias, value: target.bytes) }
+            self.addAlias(spec.externalName)
         } else if texts.contains("None") {
             self.add(.headless, value: [])
         } else if !addresses.isEmpty {
@@ -116,16 +118,18 @@ struct ZoneEntry: Equatable, Sendable {
         self.shrink()
     }
 
-    /// Returns nil for a slice that yields no records: it has no ready endpoint, or its Service has a ClusterIP.
+    /// Returns nil for a slice without a ready endpoint.
     init?(_ slice: DiscoveryV1.EndpointSlice) {
-        let labels = slice.metadata.labels
-        // Only the EndpointSlice controller is guaranteed to label the slices of headless Services.
-        let isMarked = labels[DiscoveryV1.EndpointSlice.managedByLabel] == DiscoveryV1.EndpointSlice.controllerName
-        guard !isMarked || labels["service.kubernetes.io/headless"] != nil else { return nil }
         self.init(
-            service: labels[DiscoveryV1.EndpointSlice.serviceNameLabel] ?? "",
+            service: slice.metadata.labels[DiscoveryV1.EndpointSlice.serviceNameLabel] ?? "",
             namespace: slice.metadata.namespace
         )
+        let ready = slice.endpoints.filter { $0.conditions.ready ?? true }
+        if slice.addressType.rawValue == "FQDN" {
+            self.addAlias(ready.first?.addresses.first ?? "")
+            guard !self.isEmpty else { return nil }
+            return
+        }
         for port in slice.ports {
             if let number = port.port {
                 self.addPort(number, name: port.name ?? "", transport: port.protocol ?? .unset)
@@ -133,7 +137,7 @@ struct ZoneEntry: Equatable, Sendable {
         }
         let sizeWithoutHosts = self.bytes.count
         var seen: Set<[UInt8]> = []
-        for endpoint in slice.endpoints where endpoint.conditions.ready ?? true {
+        for endpoint in ready {
             for address in endpoint.addresses.compactMap(IPAddress.init(_:)) {
                 guard let host = WireName(endpoint.hostname?.nonEmpty ?? address.label),
                     seen.insert(host.bytes + address.bytes).inserted
@@ -143,6 +147,12 @@ struct ZoneEntry: Equatable, Sendable {
         }
         guard self.bytes.count > sizeWithoutHosts else { return nil }
         self.shrink()
+    }
+
+    /// An address is a valid `externalName`, but no name that a client could look up.
+    private mutating func addAlias(_ name: String) {
+        guard !name.isEmpty, IPAddress(name) == nil, let target = WireName(name) else { return }
+        self.add(.alias, value: target.bytes)
     }
 
     private mutating func addPort(_ number: Int32, name: String, transport: CoreV1.PortProtocol) {
