@@ -45,9 +45,10 @@ import Testing
             containers + #"[{"name":"b","image":"9"},{"name":"a","image":"2"}]}}}}"#
         )
         let names = merged["spec"]?["template"]?["spec"]?["containers"]?.array?.map { $0["name"]?.string }
-        #expect(names == ["b", "a", "injected"])
+        // This is the order of kubectl 1.34.3, in which a new element takes the room that a deleted one has left.
+        #expect(names == ["injected", "b", "a"])
         #expect(
-            merged["spec"]?["template"]?["spec"]?["containers"]?.array?[1]
+            merged["spec"]?["template"]?["spec"]?["containers"]?.array?[2]
                 == ["name": "a", "image": "2", "imagePullPolicy": "Always"]
         )
     }

@@ -137,26 +137,25 @@ struct StrategicMergeTests {
             #"{"spec":{"containers":[{"$patch":"what"}]}}"#, 500,
             "unknown patch type: what in map: map[$patch:what]"
         ),
-        (#"{"spec":{"containers":[{"$patch":"delete"}]}}"#, 500, "delete patch type with no merge key defined"),
+        (
+            #"{"spec":{"containers":[{"$patch":"delete"}]}}"#, 500,
+            "map: map[$patch:delete] does not contain declared merge key: name"
+        ),
         (
             #"{"spec":{"containers":[{"$patch":"merge"}]}}"#, 500,
             "merging lists cannot yet be specified in the patch"
         ),
-        (
-            #"{"spec":{"$setElementOrder/containers":1}}"#, 400, "invalid patch format of setElementOrder list"
-        ),
-        (
-            #"{"metadata":{"$deleteFromPrimitiveList/finalizers":1}}"#, 400,
-            "invalid patch format of primitive list"
-        ),
+        (#"{"spec":{"$setElementOrder/containers":1}}"#, 500, "expected a []interface {}, but received a int64"),
         (
             #"{"spec":{"volumes":[{"name":"v","$retainKeys":["name"],"hostPath":{}}]}}"#, 400,
             "invalid patch format of retainKeys"
         ),
     ])
     func refusesMalformedPatches(patch: String, code: Int, message: String) throws {
+        // Directives are carried out only where there is something to merge with.
+        let original = #"{"spec":{"containers":[{"name":"a"}],"volumes":[{"name":"v"}]}}"#
         let error = #expect(throws: StatusError.self) {
-            try Patch.strategic(json(patch), into: json("{}"), schema: CoreV1.Pod.schema)
+            try Patch.strategic(json(patch), into: json(original), schema: CoreV1.Pod.schema)
         }
         #expect(error?.code == code)
         #expect(error?.status.message == message)

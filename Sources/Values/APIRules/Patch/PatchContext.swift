@@ -20,11 +20,6 @@ enum PatchContext {
         var isReplaced: Bool { self.strategies.contains("replace") }
     }
 
-    /// True if the schema knows the member.
-    func has(_ name: String) -> Bool {
-        if case .message(let schema) = self { schema.member(json: name) != nil } else { true }
-    }
-
     /// Looks a member up.
     /// - Throws: where the message has no such field.
     func member(_ name: String) throws(StatusError) -> Member {

@@ -2,6 +2,9 @@ internal import Documents
 internal import KubernetesAPI
 
 /// Strategic merge of objects. Lists are in `StrategicMerge+Lists`.
+///
+/// Directives are carried out only where the original has a value of the same type to merge with. A value that is new
+/// loses its `$patch` directives, together with the objects that hold them.
 enum StrategicMerge {
     static let patchDirective = "$patch"
     static let retainKeys = "$retainKeys"
@@ -19,51 +22,66 @@ enum StrategicMerge {
         var patch = patch
         var result = original
         try Self.retain(&patch, &result)
-        let orders = try Self.takeOrders(&patch)
-        let removed = patch.keysOfNull.filter { !$0.hasPrefix(Self.deletePrefix) }
-        result.remove(removed)
-        for change in patch where !removed.contains(change.key) {
-            if change.key.hasPrefix(Self.deletePrefix) {
-                let name = String(change.key.dropFirst(Self.deletePrefix.count))
-                result[name] = try Self.deleting(change.value, from: result[name])
+        try Self.mergeOrderedLists(&patch, into: &result, context)
+        var removed = TextSet()
+        for change in patch where !change.key.hasPrefix(Self.deletePrefix) {
+            if let value = try Self.member(change, original: result[change.key], context: context) {
+                result[change.key] = value
             } else {
-                result[change.key] = try Self.member(
-                    change,
-                    original: result[change.key],
-                    order: orders[change.key],
-                    context: context
-                )
+                removed.insert(change.key)
             }
         }
-        for (name, order) in orders.sorted(by: { $0.key < $1.key }) where patch[name] == nil {
-            guard case .array(let list) = result[name] else { continue }
-            let member = try context.member(name)
-            result[name] = .array(Self.ordered(list, byPatch: order, server: list, mergeKey: member.mergeKey))
+        for change in patch where change.key.hasPrefix(Self.deletePrefix) {
+            let name = String(change.key.dropFirst(Self.deletePrefix.count))
+            if change.value.isNull { removed.insert(name) }
+            guard let deleted = change.value.array, let elements = result[name]?.array else { continue }
+            try Self.checkTypes(of: elements, deleted)
+            let gone = Set(deleted)
+            result[name] = .array(elements.filter { !gone.contains($0) })
         }
+        result.remove(removed)
         return result
     }
 
+    /// Returns the new value of a member; nil if it is removed.
     private static func member(
         _ change: JSONObject.Member,
         original: JSONValue?,
-        order: [JSONValue]?,
         context: PatchContext
-    ) throws(StatusError) -> JSONValue {
-        // An unknown field is merged without a schema. Decoding the result reports it.
-        let context = order == nil && !context.has(change.key) ? PatchContext.free : context
-        switch change.value {
-        case .object(let changes):
+    ) throws(StatusError) -> JSONValue? {
+        switch (change.value, original) {
+        case (.null, _):
+            return nil
+        case (.object(let changes), .object(let held)):
             let member = try context.member(change.key)
-            let held = member.isReplaced ? nil : original?.object
-            return .object(try Self.merge(changes, into: held ?? JSONObject(), member.context))
-        case .array(let changes):
+            return member.isReplaced ? change.value : .object(try Self.merge(changes, into: held, member.context))
+        case (.array(let changes), .array(let held)):
             let member = try context.member(change.key)
-            guard member.isMerged else { return change.value }
-            let held = original?.array ?? []
-            return .array(try Self.mergeList(changes, into: held, order: order, member: member))
+            return member.isMerged ? .array(try Self.mergeList(changes, into: held, member: member).list) : change.value
         default:
-            return change.value
+            return Self.withoutDirectives(Self.withoutNulls(change.value))
         }
+    }
+
+    /// Drops the members that are null, at any depth.
+    private static func withoutNulls(_ value: JSONValue) -> JSONValue {
+        if let elements = value.array { return .array(elements.map(Self.withoutNulls)) }
+        guard let object = value.object else { return value }
+        var result = JSONObject()
+        for member in object where !member.value.isNull { result[member.key] = Self.withoutNulls(member.value) }
+        return .object(result)
+    }
+
+    /// Drops the objects that hold `$patch`, at any depth. Returns nil if the value itself is one.
+    static func withoutDirectives(_ value: JSONValue) -> JSONValue? {
+        if let elements = value.array { return .array(elements.compactMap(Self.withoutDirectives)) }
+        guard let object = value.object else { return value }
+        guard object[Self.patchDirective] == nil else { return nil }
+        var result = JSONObject()
+        for member in object {
+            if let kept = Self.withoutDirectives(member.value) { result[member.key] = kept }
+        }
+        return .object(result)
     }
 
     /// `$patch: replace` takes the patch as it is, `$patch: delete` leaves nothing.
@@ -91,8 +109,10 @@ enum StrategicMerge {
         guard let elements = value.array else { throw Self.badRetainKeys }
         let kept = TextSet(elements.compactMap(\.string))
         // Null members need not be listed: clients use them to clear the union's previous choice.
-        let named = patch.members.filter { !$0.key.hasPrefix("$") && $0.value != .null }.map(\.key)
-        guard kept.count == elements.count, named.allSatisfy(kept.contains) else { throw Self.badRetainKeys }
+        let named = patch.members.filter { member in
+            !member.value.isNull && !member.key.hasPrefix(Self.deletePrefix) && !member.key.hasPrefix(Self.orderPrefix)
+        }
+        guard named.allSatisfy({ kept.contains($0.key) }) else { throw Self.badRetainKeys }
         original.remove(TextSet(original.keys).subtracting(kept))
     }
 
@@ -100,25 +120,49 @@ enum StrategicMerge {
         "invalid patch format of retainKeys"
     )
 
-    private static func takeOrders(_ patch: inout JSONObject) throws(StatusError) -> TextMap<[JSONValue]> {
-        var orders: TextMap<[JSONValue]> = [:]
-        let names = patch.keys.filter { $0.hasPrefix(Self.orderPrefix) }
-        for name in names {
-            guard let order = patch[name]?.array else {
-                throw StatusError.badRequest("invalid patch format of setElementOrder list")
-            }
-            orders[String(name.dropFirst(Self.orderPrefix.count))] = order
+    /// Merges the lists for which the patch has a `$setElementOrder`, and takes both out of the patch.
+    private static func mergeOrderedLists(
+        _ patch: inout JSONObject,
+        into original: inout JSONObject,
+        _ context: PatchContext
+    ) throws(StatusError) {
+        var done = TextSet()
+        for directive in patch where directive.key.hasPrefix(Self.orderPrefix) {
+            let name = String(directive.key.dropFirst(Self.orderPrefix.count))
+            let order = try Self.list(directive.value) ?? []
+            let held = try Self.list(original[name])
+            let changes = try Self.list(patch[name])
+            let member = try context.member(name)
+            done.insert(directive.key)
+            done.insert(name)
+            try Self.check(changes ?? [], against: order, mergeKey: member.mergeKey)
+            guard held != nil || changes != nil else { continue }
+            original[name] = .array(try Self.mergeList(changes, into: held, order: order, member: member))
         }
-        patch.remove(TextSet(names))
-        return orders
+        patch.remove(done)
     }
 
-    private static func deleting(_ deleted: JSONValue, from list: JSONValue?) throws(StatusError) -> JSONValue? {
-        guard let deleted = deleted.array else {
-            throw StatusError.badRequest("invalid patch format of primitive list")
+    /// Returns nil for a member that is absent, and throws for one that is no list.
+    private static func list(_ value: JSONValue?) throws(StatusError) -> [JSONValue]? {
+        guard let value else { return nil }
+        guard let elements = value.array else { throw Self.expected("[]interface {}", received: value) }
+        return elements
+    }
+
+    /// Returns the error for a value of the wrong type, which names the types as Go does.
+    static func expected(_ type: String, received value: JSONValue) -> StatusError {
+        StatusError(.unset, "expected a \(type), but received a \(Self.goType(of: value))")
+    }
+
+    static func goType(of value: JSONValue) -> String {
+        switch value {
+        case .null: "nil"
+        case .bool: "bool"
+        case .integer: "int64"
+        case .double: "float64"
+        case .string: "string"
+        case .array: "[]interface {}"
+        case .object: "map[string]interface {}"
         }
-        guard case .array(let elements) = list else { return list }
-        let gone = Set(deleted)
-        return .array(elements.filter { !gone.contains($0) })
     }
 }
