@@ -19,6 +19,7 @@ let strict: [SwiftSetting] = [
 ]
 
 let nio = Target.Dependency.product(name: "NIOCore", package: "swift-nio")
+let nioEmbedded = Target.Dependency.product(name: "NIOEmbedded", package: "swift-nio")
 let nioPosix = Target.Dependency.product(name: "NIOPosix", package: "swift-nio")
 let nioHTTP1 = Target.Dependency.product(name: "NIOHTTP1", package: "swift-nio")
 let nioTLS = Target.Dependency.product(name: "NIOTLS", package: "swift-nio")
@@ -545,7 +546,7 @@ let package = Package(
             "TransportTests",
             [
                 "Core", "HTTP2", "Streams", "Linux", "Identity", "Transport", "TestSupport", "TransportTestSupport",
-                nio, logging,
+                nio, nioEmbedded, logging,
             ]
         ),
         tests("RPCTests", ["Core", "Wire", "RPCMessages", "Transport", "RPC", nio, nioPosix, logging]),

@@ -123,6 +123,9 @@ final class ClientNegotiator: ChannelInboundHandler, RemovableChannelHandler {
         var limits = NIOHTTPDecoderLimitConfiguration()
         limits.maxHeaderFieldSize = self.options.headerBytesMax
         limits.maxHeaderListSize = self.options.headerBytesMax
+        // As in Go, only the size of a head is limited. The shortest field has four bytes.
+        limits.maxHeaderFieldCount = self.options.headerBytesMax / 4
+        let repair = ResponseHeadRepair(headBytesMax: self.options.headerBytesMax)
         let encoder = HTTPRequestEncoder()
         let decoder = ByteToMessageHandler(
             HTTPResponseDecoder(leftOverBytesStrategy: .forwardBytes, limitConfiguration: limits)
@@ -130,9 +133,10 @@ final class ClientNegotiator: ChannelInboundHandler, RemovableChannelHandler {
         let validator = NIOHTTPRequestHeadersValidator()
         let handler = HTTP1ClientHandler(
             connection: connection,
-            codecs: [decoder, encoder, validator],
+            repair: repair,
+            codecs: [decoder, repair, encoder, validator],
             options: self.options
         )
-        return [encoder, decoder, validator, handler]
+        return [encoder, repair, decoder, validator, handler]
     }
 }

@@ -1,5 +1,6 @@
 internal import NIOCore
 internal import NIOHTTP1
+internal import NIOSSL
 
 /// Carries the exchanges of one HTTP/1.1 connection to a server, one after the other. Confined to its event loop.
 final class HTTP1ClientHandler: ChannelDuplexHandler, ExchangeMailbox.Consumer, RemovableChannelHandler {
@@ -22,6 +23,7 @@ final class HTTP1ClientHandler: ChannelDuplexHandler, ExchangeMailbox.Consumer, 
     }
 
     private let connection: ClientConnection
+    private let repair: ResponseHeadRepair
     private let codecs: [any RemovableChannelHandler]
     private let idleTimeout: TimeAmount
     private let windowBytes: Int
@@ -33,7 +35,13 @@ final class HTTP1ClientHandler: ChannelDuplexHandler, ExchangeMailbox.Consumer, 
     private var isReused = false
 
     /// - Parameter codecs: the handlers before this one, to be removed when the connection is upgraded.
-    init(connection: ClientConnection, codecs: [any RemovableChannelHandler], options: HTTPClientOptions) {
+    init(
+        connection: ClientConnection,
+        repair: ResponseHeadRepair,
+        codecs: [any RemovableChannelHandler],
+        options: HTTPClientOptions
+    ) {
+        self.repair = repair
         self.connection = connection
         self.codecs = codecs
         self.idleTimeout = TimeAmount(options.idleTimeout)
@@ -69,6 +77,9 @@ final class HTTP1ClientHandler: ChannelDuplexHandler, ExchangeMailbox.Consumer, 
     }
 
     func errorCaught(context: ChannelHandlerContext, error: any Error) {
+        // Many servers close without TLS's close_notify, and Go takes that for the end of the stream. The close follows
+        // this error, and fails a response that is shorter than its length or its chunks say.
+        if case NIOSSLError.uncleanShutdown = error { return }
         let parserError = error as? HTTPParserError
         let isMalformed = parserError != nil && parserError != .invalidEOFState
         let code: TransportError.Code = isMalformed ? .malformed : .connectionLost
@@ -147,6 +158,7 @@ final class HTTP1ClientHandler: ChannelDuplexHandler, ExchangeMailbox.Consumer, 
         self.current = Current(exchange: exchange)
         self.current?.isRepeatable = self.isReused && ["GET", "HEAD", "OPTIONS"].contains(head.method)
         self.isReused = true
+        self.repair.expectHead()
         self.uncreditedBytes = 0
         exchange.assign(streamKey: 1)
         self.liveness?.exchangesChanged(count: 1)

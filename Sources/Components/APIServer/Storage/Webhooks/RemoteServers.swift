@@ -90,12 +90,20 @@ final class RemoteServers: Sendable {
         headers.append("user-agent", "martlet")
         if body != nil { headers.append("content-type", "application/json") }
         if let token = peer.token { headers.append("authorization", "Bearer \(token)") }
-        let head = HTTPRequestHead(method: method, path: peer.url.path, headers: headers)
         // The name of a Service stands for all the addresses that its pods have over time.
         let host = peer.serverName ?? peer.url.authority
         var code = "<error>"
         defer { if !Task.isCancelled { self.requests.add(to: [code, host, method]) } }
-        let response = try await client.execute(head, body: body.map { ByteBuffer(bytes: $0) }, timeout: timeout)
+        func execute(_ url: HTTPURL, within timeout: Duration) async throws -> HTTPClientResponse {
+            let head = HTTPRequestHead(method: method, path: url.path, headers: headers)
+            return try await client.execute(head, body: body.map { ByteBuffer(bytes: $0) }, timeout: timeout)
+        }
+        let clock = SystemWallClock()
+        let start = clock.steady()
+        var response = try await execute(peer.url, within: timeout)
+        if let moved = Self.redirection(response, of: peer) {
+            response = try await execute(moved, within: timeout - (clock.steady() - start))
+        }
         code = String(response.status)
         let bytes = try await response.body.collect(upTo: Self.answerBytesMax)
         return Answer(
@@ -103,6 +111,15 @@ final class RemoteServers: Sendable {
             contentType: response.headers.first("content-type") ?? "",
             bytes: Array(bytes.readableBytesView)
         )
+    }
+
+    /// Returns the URL at which a request is to be repeated, as when a web framework adds a slash to a path. Go would
+    /// also go to another host, which lets a server aim the API server at anything that this can reach.
+    private static func redirection(_ response: HTTPClientResponse, of peer: Peer) -> HTTPURL? {
+        guard [307, 308].contains(response.status),
+            let url = response.headers.first("location").flatMap(peer.url.resolve)
+        else { return nil }
+        return url.origin == peer.url.origin || url.host == peer.serverName ? url : nil
     }
 
     /// Returns the client for a server. All paths of one server share its connections.
