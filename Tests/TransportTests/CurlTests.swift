@@ -32,6 +32,18 @@ struct CurlTests {
         }
     }
 
+    @Test(arguments: ["--http1.1", "--http2-prior-knowledge"])
+    func aClientThatExpectsItIsToldToContinue(_ option: String) async throws {
+        try await TestServer.run { request, response in
+            _ = try await request.collectBody(upTo: 100)
+            try await response.respond(status: 200)
+        } _: { (endpoint) async throws in
+            let expecting = ["--header", "Expect: 100-continue", "--expect100-timeout", "10", "--include"]
+            let lines = try await Self.curl([option, "--data", "a", Self.url(endpoint)] + expecting).utf8
+            #expect(lines.split(separator: UInt8(ascii: " ")).dropFirst().first?.starts(with: "100".utf8) == true)
+        }
+    }
+
     @Test func tls() async throws {
         let certificates = try TestCertificates()
         try await TestServer.run(tls: certificates.server()) { request, response in

@@ -76,6 +76,8 @@ import TransportTestSupport
                 let text = try await response.text()
                 #expect(text == "<h1>HTTP Error 431</h1><p>Request Header Field(s) Too Large</p>")
             }
+            let long = HTTPRequestHead(method: "GET", path: "/?" + String(repeating: "~", count: 100_000))
+            #expect(try await client.execute(long).status == 431)
             #expect(try await client.execute(HTTPRequestHead(method: "GET", path: "/")).status == 200)
             await client.shutdown()
         }

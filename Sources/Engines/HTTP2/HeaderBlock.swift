@@ -2,9 +2,12 @@
 enum HeaderBlock {
     /// The longest string that nghttp2 takes (its `NGHTTP2_HD_MAX_NV`).
     static let stringBytesMax = 65_536
-    /// The placeholder for a longer string. Like the original, it is too large for the HPACK dynamic table, so the
+    /// The placeholder for a longer name. Like the original, it is too large for the HPACK dynamic table, so the
     /// table is emptied just the same (§4.4).
-    private static let substitute = Self.string(of: [UInt8](repeating: UInt8(ascii: "a"), count: 8_192))
+    private static let substituteName = Self.string(of: Self.filler)
+    /// The placeholder for a longer value. nghttp2 resets a stream whose `:path` does not begin with a slash.
+    private static let substituteValue = Self.string(of: [UInt8(ascii: "/")] + Self.filler)
+    private static let filler = [UInt8](repeating: UInt8(ascii: "a"), count: 8_192)
 
     /// Returns the block with its overlong strings replaced; nil if it has none or is malformed.
     static func cut(_ block: [UInt8]) -> [UInt8]? {
@@ -23,12 +26,12 @@ enum HeaderBlock {
             guard let name = Self.integer(in: block, &index, prefixBits) else { return nil }
             guard hasStrings else { continue }
             // Index 0 means that the name is not in a table, so it follows as a string too.
-            for _ in 0..<(name == 0 ? 2 : 1) {
+            for substitute in (name == 0 ? [Self.substituteName] : []) + [Self.substituteValue] {
                 let start = index
                 guard let length = Self.integer(in: block, &index, 7), length <= block.count - index else { return nil }
                 index += length
                 guard length > Self.stringBytesMax else { continue }
-                result += block[copied..<start] + Self.substitute
+                result += block[copied..<start] + substitute
                 copied = index
             }
         }

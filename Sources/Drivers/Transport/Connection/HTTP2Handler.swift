@@ -398,6 +398,9 @@ final class HTTP2Handler: ChannelInboundHandler, ExchangeMailbox.Consumer {
             headers: headers
         )
         let exchange = self.addExchange(on: streamID, server, dropsBody: head.method == "HEAD")
+        if headers.first("expect")?.lowercased() == "100-continue" {
+            self.send(.response(HTTPResponseHead(status: 100)), on: streamID, exchange, isLast: false)
+        }
         let started = HTTPServerRequest(
             head: request,
             version: .http2,
