@@ -158,6 +158,7 @@ let package = Package(
         systemLibrary("CProtobufC", pkgConfig: "libprotobuf-c", apt: "libprotobuf-c-dev"),
         systemLibrary("CLMDB", pkgConfig: "lmdb", apt: "liblmdb-dev"),
         systemLibrary("CArchive", pkgConfig: "libarchive", apt: "libarchive-dev"),
+        systemLibrary("CZstd", pkgConfig: "libzstd", apt: "libzstd-dev"),
         systemLibrary("CZlib", pkgConfig: "zlib", apt: "zlib1g-dev"),
         systemLibrary("CYAML", pkgConfig: "yaml-0.1", apt: "libyaml-dev"),
         systemLibrary("CSystemd", pkgConfig: "libsystemd", apt: "libsystemd-dev"),
@@ -225,7 +226,7 @@ let package = Package(
             ]
         ),
         library(.drivers, "RPC", ["Core", "RPCMessages", "Transport", nio, nioPosix, logging]),
-        library(.drivers, "Archives", ["CArchive", "Core", "Linux", crypto]),
+        library(.drivers, "Archives", ["CArchive", "CZstd", "Core", "Linux", crypto]),
         library(.drivers, "Storage", ["CLMDB", "CLinux", "Core", "Raft", "MVCC"]),
         // Layer 4: platform
         library(

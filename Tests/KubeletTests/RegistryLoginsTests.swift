@@ -33,6 +33,12 @@ struct RegistryLoginsTests {
         #expect(RegistryLogins(secret: [".dockerconfigjson": [1, 2]]).find(for: "nginx").isEmpty)
     }
 
+    @Test func keysCountInAnyCase() {
+        let secret = #"{"Auths": {"r.test": {"Username": "ann", "PASSWORD": "secret"}}}"#
+        let logins = RegistryLogins(secret: [".dockerconfigjson": Array(secret.utf8)]).find(for: "r.test/app")
+        #expect(logins.map { "\($0.username):\($0.password)" } == ["ann:secret"])
+    }
+
     /// Runs `body` with the credentials of a node whose one provider is a script, and with the path of its notes.
     private static func withProvider(_ script: String, _ body: (NodeCredentials, String) async throws -> Void)
         async throws

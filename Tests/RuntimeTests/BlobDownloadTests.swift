@@ -57,7 +57,13 @@ import Transport
         defer { server.close(promise: nil) }
         let reference = try #require(ImageReference("127.0.0.1:\(server.localAddress?.port ?? 0)/a/b:1"))
         let host = try #require(RegistryHost(registry: reference.registry))
-        let connection = RegistryConnection(host, reference, credentials: nil, logger: Self.logger)
+        let connection = RegistryConnection(
+            host,
+            reference,
+            credentials: nil,
+            clock: SystemWallClock(),
+            logger: Self.logger
+        )
         let path = "/tmp/martlet-blob-\(UInt32.random(in: 0...UInt32.max))"
         defer { try? Files.remove(path) }
         let digest = ImageDigest(of: blob.bytes)

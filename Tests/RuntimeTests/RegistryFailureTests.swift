@@ -204,6 +204,11 @@ import Transport
         #expect(try await self.message(Answer(status: status)).contains(words))
     }
 
+    @Test func aQuotaIsReportedAtOnce() async throws {
+        let message = try await self.message(Answer(status: 429, headers: ["retry-after": "3600"]))
+        #expect(message == "HOST/app:v1: rate limited by the registry (429 Too Many Requests); try again later")
+    }
+
     @Test func tooManyLayersAreRefusedBeforeAnyIsFetched() async throws {
         let part = #"{"size":1,"digest":"\#(ImageDigest(of: []))"}"#
         let layers = Array(repeating: part, count: 257).joined(separator: ",")

@@ -11,7 +11,8 @@ enum ModuleMap {
 
     static let layers: [[String]] = [
         [
-            "CNGHTTP2", "CProtobufC", "CLMDB", "CArchive", "CCrypt", "CZlib", "CYAML", "CMessages", "CRPCMessages",
+            "CNGHTTP2", "CProtobufC", "CLMDB", "CArchive", "CZstd", "CCrypt", "CZlib", "CYAML", "CMessages",
+            "CRPCMessages",
             "CLinux", "CTOML",
             "CDeviceFilter", "CJail",
             "CCommit", "CCrash", "CSystemd", "CEmbedded",

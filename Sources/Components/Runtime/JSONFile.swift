@@ -1,3 +1,4 @@
+internal import Documents
 internal import FoundationEssentials
 internal import Linux
 
@@ -10,6 +11,17 @@ package enum JSONFile {
     {
         do {
             return try JSONDecoder().decode(type, from: Data(bytes))
+        } catch {
+            throw RuntimeError(.corrupt, "\(what) is not valid", cause: error)
+        }
+    }
+
+    /// Like `decode`, for a document that another program has written for Go's decoder, with keys in any case.
+    package static func decodeForeign<Value: Decodable>(_ type: Value.Type, from bytes: [UInt8], _ what: String)
+        throws -> Value
+    {
+        do {
+            return try JSONValueDecoder.decode(type, from: bytes)
         } catch {
             throw RuntimeError(.corrupt, "\(what) is not valid", cause: error)
         }

@@ -84,17 +84,22 @@ package final class ArchiveReader {
         hashes: Bool = false,
         read: @escaping (UnsafeMutableRawBufferPointer) throws -> Int
     ) throws(ArchiveError) {
-        let input = Input(read)
+        let input = Input(ZstdInput(read).read(into:))
         try self.init(name, input, hashes: hashes) { raw in
             archive_read_open(
                 raw,
                 Unmanaged.passUnretained(input).toOpaque(),
                 nil,
-                { _, context, buffer in
+                { archive, context, buffer in
                     guard let context, let buffer else { return -1 }
                     let input = Unmanaged<Input>.fromOpaque(context).takeUnretainedValue()
                     buffer.pointee = UnsafeRawPointer(input.buffer.baseAddress)
-                    return (try? input.read(input.buffer)) ?? -1
+                    do {
+                        return try input.read(input.buffer)
+                    } catch {
+                        if let error = error as? ArchiveError { archive_set_error_message(archive, error.message) }
+                        return -1
+                    }
                 },
                 nil
             )

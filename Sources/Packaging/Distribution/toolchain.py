@@ -17,7 +17,7 @@ from debian import BUILD, NATIVE, PROCESSORS, STABLE, run, suite
 HERE = pathlib.Path(__file__).resolve().parent
 CROSS = BUILD / "cross"
 PACKAGES = """libc6-dev libstdc++-14-dev libnghttp2-dev libprotobuf-c-dev liblmdb-dev libarchive-dev libcrypt-dev
-    zlib1g-dev libyaml-dev libsystemd-dev libcap-dev libtomlplusplus-dev""".split()
+    libzstd-dev zlib1g-dev libyaml-dev libsystemd-dev libcap-dev libtomlplusplus-dev""".split()
 LIBRARIES = """swiftCore swift_Concurrency swift_StringProcessing swift_RegexParser swiftSynchronization swiftGlibc
     swift_Builtin_float swiftDispatch dispatch BlocksRuntime FoundationEssentials _FoundationCollections _FoundationCShims
     nghttp2 protobuf-c lmdb archive crypt z yaml systemd cap backtrace zstd lz4 lzma bz2 acl nettle stdc++ m""".split()

@@ -53,7 +53,7 @@ struct RegistryLogins: Sendable {
     /// Reads a pull Secret in either of Docker's formats. One that is malformed has no logins.
     init(secret data: [String: [UInt8]]) {
         if let bytes = data[".dockerconfigjson"] {
-            self.init((try? JSONParser.parse(bytes))?["auths"])
+            self.init((try? JSONParser.parse(bytes))?[folded: "auths"])
         } else {
             self.init(data[".dockercfg"].flatMap { try? JSONParser.parse($0) })
         }
@@ -68,10 +68,10 @@ struct RegistryLogins: Sendable {
         }
         return found.map { _, login in
             CRI.AuthConfig {
-                $0.username = login["username"]?.string ?? ""
-                $0.password = login["password"]?.string ?? ""
-                $0.auth = login["auth"]?.string ?? ""
-                $0.identityToken = login["identitytoken"]?.string ?? ""
+                $0.username = login[folded: "username"]?.string ?? ""
+                $0.password = login[folded: "password"]?.string ?? ""
+                $0.auth = login[folded: "auth"]?.string ?? ""
+                $0.identityToken = login[folded: "identitytoken"]?.string ?? ""
                 $0.serverAddress = Self.host(of: image)
             }
         }

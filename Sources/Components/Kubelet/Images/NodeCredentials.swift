@@ -61,7 +61,8 @@ final class NodeCredentials: Sendable {
     @Sendable private func readFile() throws -> RegistryLogins {
         let path = "\(self.directory)/config.json"
         guard Files.exists(path) else { return RegistryLogins(nil) }
-        guard let auths = try? JSONParser.parse(Files.read(path, upTo: 1 << 20))["auths"], auths.object != nil else {
+        let document = try? JSONParser.parse(Files.read(path, upTo: 1 << 20))
+        guard let auths = document?[folded: "auths"], auths.object != nil else {
             throw OperationError("\(path) is not a JSON file with an object `auths`")
         }
         return RegistryLogins(auths)

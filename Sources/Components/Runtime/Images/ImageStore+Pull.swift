@@ -13,7 +13,13 @@ extension ImageStore {
 
         func blob(_ blob: ImageDescriptor, to file: ArrivingFile) async throws {
             if try await self.peers?.blob(blob, to: file) == true { return }
-            try await self.registry.blob(blob.digest, size: blob.size, to: file.path, onWrite: file.grow)
+            do {
+                try await self.registry.blob(blob.digest, size: blob.size, to: file.path, onWrite: file.grow)
+            } catch let error as RuntimeError where error.code == .notFound && blob.urls?.isEmpty == false {
+                let reason = "the image keeps that layer at `urls` of its own, which Martlet does not ask"
+                let remedy = "copy the image with its layers, as with `crane copy --allow-nondistributable-artifacts`"
+                throw RuntimeError(.failedPrecondition, "\(error); \(reason): \(remedy)")
+            }
         }
     }
 

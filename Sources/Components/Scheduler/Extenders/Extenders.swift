@@ -230,11 +230,6 @@ extension ExtenderSettings {
 }
 
 extension JSONValue {
-    /// Returns a non-null field, matching its name case-insensitively as Go's decoder does.
-    fileprivate subscript(folded name: String) -> JSONValue? {
-        self.object?.members.last { $0.key.lowercased() == name && $0.value != .null }?.value
-    }
-
     fileprivate func unlessError() throws(ExtenderError) -> JSONValue {
         guard self.object != nil else { throw .malformed }
         guard let text = self[folded: "error"]?.string, !text.isEmpty else { return self }

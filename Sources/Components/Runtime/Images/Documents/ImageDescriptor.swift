@@ -5,6 +5,8 @@ package struct ImageDescriptor: Codable, Hashable, Sendable {
     package var size: Int64
     package var platform: ImagePlatform?
     package var annotations: [String: String]?
+    /// Other places that have the content. They are never asked, since the image's author would choose them.
+    package var urls: [String]?
 
     private static let nameAnnotation = "io.containerd.image.name"
     private static let referenceAnnotation = "org.opencontainers.image.ref.name"
@@ -12,6 +14,8 @@ package struct ImageDescriptor: Codable, Hashable, Sendable {
     /// The descriptor without the annotations that do not name an image.
     var essentials: ImageDescriptor {
         var descriptor = self
+        // It matters only whether there are any.
+        descriptor.urls = self.urls?.isEmpty == false ? [""] : nil
         descriptor.annotations = self.annotations?.filter {
             $0.key == Self.nameAnnotation || $0.key == Self.referenceAnnotation
         }

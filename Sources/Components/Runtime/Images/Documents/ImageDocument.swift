@@ -12,7 +12,7 @@ extension ImageDocument {
     /// - Parameter subject: the document's name in error messages.
     package init(checking bytes: [UInt8], _ subject: String) throws {
         try ImageLimits.check(bytes.count, atMost: ImageLimits.documentBytesMax, of: "bytes in \(subject)")
-        self = try JSONFile.decode(Self.self, from: bytes, subject)
+        self = try JSONFile.decodeForeign(Self.self, from: bytes, subject)
         try self.check(subject)
     }
 

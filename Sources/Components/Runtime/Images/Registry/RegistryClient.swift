@@ -22,7 +22,7 @@ final class RegistryClient: Sendable {
             // A pod's login is meant for the registry, which comes last, and is of no use at a mirror that has its own.
             let isMirror = host.root != hosts.last?.root
             let login = isMirror ? host.credentials ?? credentials : credentials ?? host.credentials
-            return RegistryConnection(host, name, credentials: login, logger: logger)
+            return RegistryConnection(host, name, credentials: login, clock: clock, logger: logger)
         }
         self.reference = reference
         self.clock = clock

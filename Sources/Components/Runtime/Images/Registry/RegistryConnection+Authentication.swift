@@ -58,7 +58,7 @@ extension RegistryConnection {
             throw RuntimeError(.unavailable, "\(self.reference): failed to authorize: \(status)")
         }
         let bytes = Array(try await response.body.collect(upTo: 1 << 20).readableBytesView)
-        let answer = try JSONFile.decode(TokenAnswer.self, from: bytes, "token")
+        let answer = try JSONFile.decodeForeign(TokenAnswer.self, from: bytes, "token")
         guard let token = answer.token ?? answer.accessToken, !token.isEmpty else {
             throw RuntimeError(.unavailable, "\(self.reference): token service returned no token")
         }

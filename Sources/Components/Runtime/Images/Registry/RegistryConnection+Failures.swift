@@ -15,7 +15,7 @@ extension RegistryConnection {
 
         init(_ response: HTTPClientResponse) async {
             guard let body = try? await response.body.collect(upTo: 64 << 10) else { return }
-            self.errors = (try? JSONFile.decode(Refusal.self, from: Array(body.readableBytesView), "refusal"))?.errors
+            self.errors = (try? JSONFile.decodeForeign(Refusal.self, from: Array(buffer: body), "refusal"))?.errors
         }
 
         /// The registry's own explanation, to be appended to a message. It may name a quota or a policy.

@@ -11,6 +11,10 @@ final class RegistryConnection: BlobSource {
         "application/vnd.oci.image.manifest.v1+json", "application/vnd.docker.distribution.manifest.v2+json",
     ]
     private static let redirectsMax = 5
+    /// The number of times that a request is sent to a host that is busy, as in containerd.
+    private static let attemptsMax = 5
+    /// The longest `Retry-After` that is waited for. A longer one stands for a quota, and the pod should tell of that.
+    private static let pauseMax = Duration.seconds(10)
     /// The timeout for a small response, from the request to its last byte.
     private static let requestTimeout = Duration.seconds(60)
 
@@ -22,13 +26,21 @@ final class RegistryConnection: BlobSource {
     let host: RegistryHost
     let reference: ImageReference
     let credentials: RegistryCredentials?
+    private let clock: any WallClock
     private let logger: Logger
     let state = Mutex(State())
 
-    init(_ host: RegistryHost, _ reference: ImageReference, credentials: RegistryCredentials?, logger: Logger) {
+    init(
+        _ host: RegistryHost,
+        _ reference: ImageReference,
+        credentials: RegistryCredentials?,
+        clock: any WallClock,
+        logger: Logger
+    ) {
         self.host = host
         self.reference = reference
         self.credentials = credentials
+        self.clock = clock
         self.logger = logger
         if case .token = credentials { self.state.withLock { $0.authorization = credentials?.authorization } }
     }
@@ -88,14 +100,28 @@ final class RegistryConnection: BlobSource {
         // Some proxies forward only one of several fields with the same name.
         headers.append("accept", accept.joined(separator: ", "))
         if let range { headers.append("range", range) }
-        var (response, source) = try await self.follow(url, plain: headers, timeout: timeout)
+        var (response, source) = try await self.followPatiently(url, plain: headers, timeout: timeout)
         // A host that the registry redirects to must not choose the token service, which gets the credentials.
         if response.status == 401, source.origin == url.origin {
             try await self.authenticate(response.headers.all("www-authenticate"), on: url)
-            (response, source) = try await self.follow(url, plain: headers, timeout: timeout)
+            (response, source) = try await self.followPatiently(url, plain: headers, timeout: timeout)
         }
         if response.status == 200 || response.status == 206 && range != nil { return response }
         throw await self.refusal(response, of: subject, at: source)
+    }
+
+    /// Repeats a request that is answered with 408 or 429.
+    private func followPatiently(_ url: HTTPURL, plain: HTTPHeaders, timeout: Duration?) async throws
+        -> (response: HTTPClientResponse, source: HTTPURL)
+    {
+        for attempt in 1..<Self.attemptsMax {
+            let answer = try await self.follow(url, plain: plain, timeout: timeout)
+            let asked = answer.response.headers.first("retry-after").flatMap { UInt32($0) }
+            let pause = asked.map { Duration.seconds($0) } ?? .milliseconds(100 * attempt)
+            guard [408, 429].contains(answer.response.status), pause <= Self.pauseMax else { return answer }
+            try await self.clock.sleep(for: pause)
+        }
+        return try await self.follow(url, plain: plain, timeout: timeout)
     }
 
     private func follow(_ first: HTTPURL, plain: HTTPHeaders, timeout: Duration?) async throws
