@@ -98,6 +98,15 @@ final class ProcessStreams {
         try Terminal.resize(master, columns: columns, rows: rows)
     }
 
+    /// Closes all streams, except the output pipes that the process's descendants still have open. Those are read to
+    /// their end, since a program that was left in the background would get SIGPIPE at its next line.
+    /// - Returns: the readers of those pipes, which the caller must keep and close.
+    func closeAndDiscardLateOutput() -> [Relay] {
+        let pipes = self.held
+        self.close()
+        return pipes.filter { !$0.isHungUp }.map { Relay(loop: self.loop, source: $0, sink: nil) }
+    }
+
     /// Closes all streams.
     func close() {
         for pump in self.pumps { pump.close() }

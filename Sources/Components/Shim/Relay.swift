@@ -10,12 +10,16 @@ final class Relay {
     private var pending: [UInt8] = []
 
     /// Starts to copy. Neither end may block.
-    init(loop: EventLoop, source: Descriptor, sink: Descriptor) {
+    /// - Parameter sink: nil to discard what is read.
+    init(loop: EventLoop, source: Descriptor, sink: Descriptor?) {
         self.loop = loop
         self.source = source
         self.sink = sink
         self.readToken = loop.watch(source, for: .reading) { [unowned self] _ in self.read() }
     }
+
+    /// False once the source has ended, or `close` was called.
+    var isOpen: Bool { self.readToken != nil }
 
     /// Stops copying and releases the sink, whose reader then sees EOF.
     func close() {

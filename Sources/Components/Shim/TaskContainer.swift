@@ -2,6 +2,9 @@ internal import Linux
 
 /// One container of the pod: its bundle, its processes, and how the OCI runtime is called for it.
 final class TaskContainer {
+    /// The limit on `lateOutputs`, each of which takes one of the shim's descriptors.
+    private static let lateOutputsMax = 256
+
     let id: String
     let bundle: String
     let runtime: OCIRuntime
@@ -16,6 +19,8 @@ final class TaskContainer {
     var mounts: ContainerMounts?
     /// Delete is under way: a second one must not start.
     var isDeleting = false
+    /// The readers of the pipes that deleted processes have left to programs in the background.
+    private var lateOutputs: [Relay] = []
 
     init(id: String, bundle: String, runtime: OCIRuntime, root: RootFilesystem, initial: TaskProcess) {
         self.id = id
@@ -30,6 +35,21 @@ final class TaskContainer {
         if execID.isEmpty { return self.initial }
         guard let process = self.added[execID] else { throw TaskError(.notFound, "exec \(execID) not found") }
         return process
+    }
+
+    /// Forgets an added process that has ended, or has never started.
+    func remove(_ process: TaskProcess) {
+        self.added[process.execID] = nil
+        self.lateOutputs.removeAll { !$0.isOpen }
+        self.lateOutputs += process.streams?.closeAndDiscardLateOutput() ?? []
+        while self.lateOutputs.count > Self.lateOutputsMax { self.lateOutputs.removeLast().close() }
+    }
+
+    /// Closes the streams of all processes.
+    func closeStreams() {
+        for process in [self.initial] + Array(self.added.values) { process.streams?.close() }
+        for relay in self.lateOutputs { relay.close() }
+        self.lateOutputs = []
     }
 
     /// A file of the bundle that belongs to a process.

@@ -37,8 +37,7 @@ extension TaskService {
                 guard process.state.exit != nil || process.state == .created(pid: 0) else {
                     throw TaskError(.failedPrecondition, "exec \(request.execId) is running")
                 }
-                process.streams?.close()
-                container.added[request.execId] = nil
+                container.remove(process)
                 return answer(.success(Self.deletion(process)))
             }
             guard process.state.exit != nil, !container.isDeleting else {

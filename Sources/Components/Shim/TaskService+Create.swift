@@ -136,7 +136,7 @@ extension TaskService {
 
     /// Closes a container's streams, unmounts its root and removes it from the table.
     func forget(_ container: TaskContainer) {
-        for process in [container.initial] + Array(container.added.values) { process.streams?.close() }
+        container.closeStreams()
         container.root.unmountAll()
         self.containers[container.id] = nil
     }

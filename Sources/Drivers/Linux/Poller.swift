@@ -51,4 +51,12 @@ extension Descriptor {
         _ = poller.add(self, for: .reading)
         return (try? poller.wait(milliseconds: 0)).map { $0 > 0 } ?? false
     }
+
+    /// True if the other end is closed, as when a pipe has lost its last writer. There may still be data to read.
+    package var isHungUp: Bool {
+        var poller = Poller()
+        // A hang-up is reported even if no event is asked for.
+        _ = poller.add(self, for: [])
+        return (try? poller.wait(milliseconds: 0)).map { $0 > 0 } ?? false
+    }
 }

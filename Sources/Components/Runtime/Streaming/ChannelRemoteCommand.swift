@@ -17,6 +17,9 @@ struct ChannelRemoteCommand: WebSocketSession {
         if self.options.error { streams.error = self.sink(.error, socket) }
         let input = streams.input
         let resize = streams.resize
+        // Some clients wait for this empty message before they send anything.
+        let lowest: ChannelProtocol.Channel = self.options.output ? .output : self.options.error ? .error : .status
+        try? await self.sink(lowest, socket)(ByteBuffer())
         await withTaskGroup(of: Void.self) { group in
             group.addTask { await self.receive(socket, input: input, resize: resize) }
             if let outcome = await self.command.run(streams) {

@@ -296,7 +296,7 @@ extension ContainerSessions {
                 for byte in bytes.readableBytesView {
                     text.append(byte)
                     guard byte == UInt8(ascii: "}") else { continue }
-                    if let size = try? JSONFile.decode(TerminalSize.self, from: text, "terminal size") {
+                    if let size = try? JSONFile.decodeForeign(TerminalSize.self, from: text, "terminal size") {
                         await body(size)
                     }
                     text = []

@@ -22,7 +22,11 @@ enum ConnectionOptions {
                 if !path.isEmpty { options[field.number] = .string(path) }
                 continue
             }
-            let values = try call.query.all(name).map { try Self.value($0, field) }
+            var texts = call.query.all(name)
+            if field.kind == .int32, field.label == .repeated {
+                texts = texts.flatMap { $0.split(separator: ",", omittingEmptySubsequences: false).map(String.init) }
+            }
+            let values = try texts.map { try Self.value($0, field) }
             let value = field.label == .repeated ? Value.list(values) : values.first
             if let value, !value.isZero { options[field.number] = value }
         }
