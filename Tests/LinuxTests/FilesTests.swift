@@ -65,6 +65,15 @@ import Testing
         #expect(!Files.exists(directory))
     }
 
+    @Test func aFileWithSeveralNamesTakesItsSpaceOnce() throws {
+        let directory = try self.scratch()
+        defer { try? Files.removeTree(directory) }
+        let script = "head -c 1000000 /dev/urandom > a && mkdir d && ln a b && ln a d/c"
+        #expect(try Child(path: "/bin/sh", arguments: ["-c", script], directory: directory).startAndWait() == 0)
+        let usage = DirectoryUsage.of(directory)
+        #expect(usage.inodes == 2 && usage.bytes < 2_000_000)
+    }
+
     @Test func aFailedReplacementLeavesTheOldFileAlone() throws {
         let directory = try self.scratch()
         defer { try? Files.removeTree(directory) }

@@ -4,7 +4,7 @@ internal import Glibc
 package struct DirectoryUsage: Hashable, Sendable {
     /// The bytes in allocated blocks, so the holes of a sparse file do not count.
     package var bytes: Int64 = 0
-    /// The number of files of every type. A file with several hard links counts once per link.
+    /// The number of files of every type. A file with several hard links counts once.
     package var inodes: Int64 = 0
 
     /// No usage.
@@ -12,6 +12,8 @@ package struct DirectoryUsage: Hashable, Sendable {
 
     /// The maximum number of directories open at once.
     private static let openMax = 64
+    /// The maximum number of files with several links that are remembered. Further ones count by a share of their size.
+    private static let linkedMax = 1 << 20
 
     /// A directory whose parts are being measured.
     private struct Level {
@@ -30,14 +32,15 @@ package struct DirectoryUsage: Hashable, Sendable {
             let device = Files.identity(of: root)?.device
         else { return usage }
         var here = root
-        var levels = [usage.add(root, device: device, isKept: true)]
+        var linked: Set<UInt64> = []
+        var levels = [usage.add(root, device: device, isKept: true, linked: &linked)]
         while let last = levels.indices.last {
             if let name = levels[last].rest.popLast() {
                 guard let inner = try? Descriptor(in: here, name: name, [.readOnly, .directory, .noFollow]) else {
                     continue
                 }
                 here = inner
-                levels.append(usage.add(inner, device: device, isKept: levels.count < Self.openMax))
+                levels.append(usage.add(inner, device: device, isKept: levels.count < Self.openMax, linked: &linked))
                 continue
             }
             levels.removeLast()
@@ -59,16 +62,29 @@ package struct DirectoryUsage: Hashable, Sendable {
     }
 
     /// Counts the direct entries of a directory and returns the level that lists its subdirectories.
-    private mutating func add(_ directory: Descriptor, device: UInt64, isKept: Bool) -> Level {
+    /// - Parameter linked: the inodes of the files with several links that have been counted.
+    private mutating func add(_ directory: Descriptor, device: UInt64, isKept: Bool, linked: inout Set<UInt64>)
+        -> Level
+    {
         var level = Level(directory: isKept ? directory : nil, inode: Files.identity(of: directory)?.inode ?? 0)
         for name in (try? FileName.all(in: directory)) ?? [] {
             var status = stat()
             guard fstatat(directory.number, name.bytes, &status, AT_SYMLINK_NOFOLLOW) == 0,
                 UInt64(status.st_dev) == device
             else { continue }
-            self.bytes += Int64(status.st_blocks) * 512
+            var bytes = Int64(status.st_blocks) * 512
+            if status.st_mode & S_IFMT == S_IFDIR {
+                level.rest.append(name)
+            } else if status.st_nlink > 1 {
+                guard !linked.contains(UInt64(status.st_ino)) else { continue }
+                if linked.count < Self.linkedMax {
+                    linked.insert(UInt64(status.st_ino))
+                } else {
+                    bytes /= Int64(status.st_nlink)
+                }
+            }
+            self.bytes += bytes
             self.inodes += 1
-            if status.st_mode & S_IFMT == S_IFDIR { level.rest.append(name) }
         }
         return level
     }

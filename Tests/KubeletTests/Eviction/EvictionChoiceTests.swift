@@ -125,6 +125,25 @@ struct EvictionChoiceTests {
         )
     }
 
+    @Test func initContainersAndSidecarsRaiseAPodsStorageLimit() {
+        func container(_ limit: String, isSidecar: Bool = false) -> CoreV1.Container {
+            CoreV1.Container {
+                $0.resources.limits = ["ephemeral-storage": Resource.Quantity { $0.string = limit }]
+                if isSidecar { $0.restartPolicy = .always }
+            }
+        }
+        var pod = Self.pod("p")
+        var usage = PodUsage()
+        usage.logBytes = 30 << 20
+        pod.spec.containers = [container("10Mi")]
+        pod.spec.initContainers = [container("200Mi")]
+        #expect(StorageLimits.excess(of: pod, usage) == nil)
+        pod.spec.initContainers = [container("19Mi", isSidecar: true)]
+        #expect(StorageLimits.excess(of: pod, usage)?.hasSuffix("containers 29Mi. ") == true)
+        pod.spec.containers = [container("0")]
+        #expect(StorageLimits.excess(of: pod, usage) == nil)
+    }
+
     @Test func evictedPodFailsWithinItsShortenedGrace() {
         var pod = SimulatedPod(makePod("a"))
         pod.log = []
@@ -169,8 +188,22 @@ struct EvictionChoiceTests {
     }
 
     @Test func readingsOfTheKernelAreUnderstood() {
-        let text = "MemTotal:       1000 kB\nMemFree:         100 kB\nInactive(file):   50 kB\nHugePages_Total: 0\n"
-        #expect(NodeUsageReader.Memory(text)?.reading == NodeUsage.Reading(available: 150 << 10, capacity: 1000 << 10))
+        // Most of this machine's memory is in the kernel's caches.
+        let text = """
+            MemTotal:       1000 kB
+            MemFree:          10 kB
+            Buffers:          20 kB
+            Cached:          130 kB
+            Inactive(file):   50 kB
+            AnonPages:       200 kB
+            SReclaimable:    600 kB
+            SUnreclaim:       30 kB
+            PageTables:        5 kB
+            HugePages_Total: 2
+            Hugetlb:           4 kB
+            """
+        #expect(NodeUsageReader.Memory(text)?.reading == NodeUsage.Reading(available: 700 << 10, capacity: 1000 << 10))
+        #expect(NodeUsageReader.Memory(text)?.unreclaimable == 39 << 10)
         #expect(NodeUsageReader.Memory("nothing") == nil)
         let reading = NodeUsageReader.processes(loadAverage: "0.0 0.1 0.2 3/400 12345", most: 1000)
         #expect(reading == NodeUsage.Reading(available: 600, capacity: 1000))

@@ -6,16 +6,23 @@ struct NodeUsageReader: Sendable {
     /// The numbers of proc_meminfo(5) that the kubelet uses, in bytes.
     struct Memory {
         let fields: [Substring: Int64]
-        /// Available is what is outside the working set: free memory plus the inactive file cache. This equals the
-        /// capacity minus the root cgroup's usage without its inactive files.
+        /// Available is what is outside the working set, which is `used` without the inactive file cache.
         let reading: NodeUsage.Reading
-        /// The memory that is not free, including caches.
+        /// The usage of the root cgroup: anonymous pages and the page cache. The kernel's own memory does not count,
+        /// since most of it is caches that it gives back, such as those of inodes or of ZFS.
         let used: Int64
+
+        /// The kernel's memory that it cannot give back, with the pool of huge pages.
+        var unreclaimable: Int64 {
+            Self.sum(of: ["SUnreclaim", "KernelStack", "PageTables", "Hugetlb"], in: self.fields)
+        }
 
         static func read() -> Memory? { Files.line("/proc/meminfo").flatMap(Memory.init) }
 
         init?(_ text: String) {
-            let prefixes = ["Mem", "Inactive", "Anon", "Swap"]
+            let prefixes = [
+                "Mem", "Inactive", "Anon", "Swap", "Buffers", "Cached", "SUnreclaim", "KernelStack", "Page", "Hugetlb",
+            ]
             var fields: [Substring: Int64] = [:]
             for line in text.utf8.split(separator: UInt8(ascii: "\n")) {
                 guard prefixes.contains(where: { line.starts(with: $0.utf8) }) else { continue }
@@ -23,10 +30,15 @@ struct NodeUsageReader: Sendable {
                 guard parts.count >= 2, let kibibytes = Int64(parts[1]) else { continue }
                 fields[parts[0].dropLast()] = kibibytes * 1024
             }
-            guard let total = fields["MemTotal"], let free = fields["MemFree"] else { return nil }
+            guard let total = fields["MemTotal"] else { return nil }
             self.fields = fields
-            self.reading = NodeUsage.Reading(available: free + (fields["Inactive(file)"] ?? 0), capacity: total)
-            self.used = total - free
+            self.used = Self.sum(of: ["AnonPages", "Buffers", "Cached", "SwapCached"], in: fields)
+            let workingSet = max(0, self.used - (fields["Inactive(file)"] ?? 0))
+            self.reading = NodeUsage.Reading(available: max(0, total - workingSet), capacity: total)
+        }
+
+        private static func sum(of names: [Substring], in fields: [Substring: Int64]) -> Int64 {
+            names.reduce(0) { $0 + (fields[$1] ?? 0) }
         }
     }
 
@@ -49,7 +61,10 @@ struct NodeUsageReader: Sendable {
     /// If memory is reserved, the pods can run short in their cgroup while the node still has some. Kubernetes calls
     /// that signal `allocatableMemory.available`.
     private func memory() -> NodeUsage.Reading? {
-        guard var reading = Memory.read()?.reading else { return nil }
+        guard let memory = Memory.read() else { return nil }
+        var reading = memory.reading
+        // Kubernetes counts this as available, and so leaves small machines to the OOM killer.
+        reading.available = max(0, reading.available - memory.unreclaimable)
         guard self.configuration.reserved["memory"] != nil,
             let group = SystemContainer.pods.group(self.configuration, layout: self.cgroups)
         else { return reading }

@@ -7,13 +7,19 @@ enum StorageLimits {
     /// True if the pod has storage limits, so its usage must be measured.
     static func areSet(in spec: CoreV1.PodSpec) -> Bool {
         spec.volumes.contains { self.limitedEmptyDir($0) != nil }
-            || spec.containers.contains { $0.resources.limits[Self.resource] != nil }
+            || spec.containers.contains { Self.limit(of: $0) != nil }
     }
 
     /// The size that an emptyDir volume on the disk may have.
     static func limitedEmptyDir(_ volume: CoreV1.Volume) -> Quantity? {
         guard let source = volume.volumeSource.emptyDir, source.medium != .memory else { return nil }
         guard let limit = source.sizeLimit?.amount, limit > .zero else { return nil }
+        return limit
+    }
+
+    /// A limit of zero is none.
+    private static func limit(of container: CoreV1.Container) -> Quantity? {
+        guard let limit = container.resources.limits[Self.resource]?.amount, limit > .zero else { return nil }
         return limit
     }
 
@@ -25,14 +31,14 @@ enum StorageLimits {
             }
             if Quantity(used) > limit { return EvictionMessage.emptyDir(volume.name, limit: limit) }
         }
-        let limits = pod.spec.containers.compactMap { $0.resources.limits[Self.resource]?.amount }
-        // The whole pod is limited only where each of its containers is.
-        if !limits.isEmpty, limits.count == pod.spec.containers.count {
-            let total = limits.reduce(.zero, +)
-            if Quantity(usage.diskBytes) > total { return EvictionMessage.podStorage(limit: total) }
+        // The whole pod is limited only if each app container is. Init containers and sidecars add to the limit.
+        if pod.spec.containers.allSatisfy({ Self.limit(of: $0) != nil }),
+            let total = PodResources.limits(of: pod.spec)[Self.resource], Quantity(usage.diskBytes) > total
+        {
+            return EvictionMessage.podStorage(limit: total)
         }
         for container in pod.spec.containers {
-            guard let limit = container.resources.limits[Self.resource]?.amount else { continue }
+            guard let limit = Self.limit(of: container) else { continue }
             let used = usage.containers.first { $0.name == container.name }?.diskBytes ?? 0
             if Quantity(used) > limit { return EvictionMessage.containerStorage(container.name, limit: limit) }
         }
