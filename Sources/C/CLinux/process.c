@@ -5,6 +5,7 @@
 #include <fcntl.h>
 #include <sched.h>
 #include <signal.h>
+#include <string.h>
 #include <sys/mount.h>
 #include <sys/prctl.h>
 #include <sys/resource.h>
@@ -64,12 +65,29 @@ static int set_standard(int number, int descriptor) {
     return open("/dev/null", number == 0 ? O_RDONLY : O_WRONLY);
 }
 
+/* Undoes what systemd's CPUAffinity, Nice and the like have set for this process. Without the right to raise a
+ * priority, as on a node without root, that priority stays. */
+static void reset_scheduling(void) {
+    /* The kernel leaves out the CPUs that the machine or the cpuset does not have. */
+    unsigned long all[8192 / (8 * sizeof(long))];
+    memset(all, 0xFF, sizeof all);
+    syscall(SYS_sched_setaffinity, 0, sizeof all, all);
+    const struct sched_param ordinary = {0};
+    sched_setscheduler(0, SCHED_OTHER, &ordinary);
+    setpriority(PRIO_PROCESS, 0, 0);
+    /* These are IOPRIO_WHO_PROCESS with IOPRIO_CLASS_NONE, and MPOL_DEFAULT. */
+    syscall(SYS_ioprio_set, 1, 0, 0);
+    syscall(SYS_set_mempolicy, 0, NULL, 0);
+    prctl(PR_SET_TIMERSLACK, 50000L, 0L, 0L, 0L);
+}
+
 /* Runs in the child of vfork, with all signals blocked, and returns only on failure, with errno set. */
 static void execute(const struct martlet_spawn *request) {
     /* glibc's sigaction refuses its own two signals, which its posix_spawn leaves ignored. All zeros mean SIG_DFL. */
     const unsigned long action[4] = {0};
     for (int number = 1; number < NSIG; number++) syscall(SYS_rt_sigaction, number, action, NULL, NSIG / 8L);
     if (request->new_session && setsid() < 0) return;
+    if (request->resets_scheduling) reset_scheduling();
     for (int i = 0; i < 3; i++)
         if (set_standard(i, request->standard[i]) < 0) return;
     closefrom(3);

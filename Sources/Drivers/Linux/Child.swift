@@ -14,6 +14,8 @@ package struct Child: Sendable {
     package var standard: (input: Descriptor?, output: Descriptor?, error: Descriptor?)
     /// True if the child leads a new session (setsid(2)).
     package var newSession: Bool
+    /// True to give the child all CPUs, and the default priorities and memory policy, instead of this process's.
+    package var resetsScheduling = false
     /// True to start the program from a read-only mount of its own. It has no effect before Linux 5.12, or on a script.
     package var sealsProgram = false
     /// True to open `/dev/null` on such a mount, so that the child cannot change its owner through a standard stream.
@@ -58,6 +60,7 @@ package struct Child: Sendable {
                 request.directory = directory
                 request.standard = numbers
                 request.new_session = self.newSession ? 1 : 0
+                request.resets_scheduling = self.resetsScheduling ? 1 : 0
                 request.seals_program = self.sealsProgram ? 1 : 0
                 request.seals_null = self.sealsNull ? 1 : 0
                 request.masked_mount = self.maskedFile.map { strings.add(Files.parent($0)) }

@@ -8,6 +8,7 @@ struct martlet_spawn {
     const char *directory;    /* null: the parent's */
     int standard[3];          /* descriptors for 0, 1, 2; -1: /dev/null */
     int new_session;
+    int resets_scheduling;    /* whether it gets all CPUs, and the default priorities and memory policy */
     int seals_program;        /* whether the program is reached through a read-only mount, where the kernel can */
     int seals_null;           /* the same for /dev/null */
     const char *masked_mount; /* null, or the mount point whose file `masked_file` is to look empty */

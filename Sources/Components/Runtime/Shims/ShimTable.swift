@@ -32,7 +32,7 @@ actor ShimTable {
     func start(_ sandboxID: String) async throws -> TTRPCClient {
         if let client = self.clients[sandboxID] { return client }
         if self.isForeign { try ForeignShim.prepare(sandboxID, in: self.paths.sandbox(sandboxID)) }
-        let child = Child(
+        var child = Child(
             path: self.program,
             arguments: ["-namespace", Self.namespace, "-id", sandboxID, "-address", self.instance, "start"],
             environment: [
@@ -42,7 +42,9 @@ actor ShimTable {
             ] + (self.isForeign ? ["TTRPC_ADDRESS=\(ForeignShim.eventSocket(self.paths))"] : []),
             directory: self.paths.sandbox(sandboxID)
         )
-        let address = try await BlockingWork.run {
+        // Containers inherit from their shim, and the node offers them all of its CPUs.
+        child.resetsScheduling = true
+        let address = try await BlockingWork.run { [child] in
             try ShimCommand.run(child, failure: "shim of sandbox \(sandboxID) did not start")
         }
         return self.connect(sandboxID, to: try Self.socket(String(decoding: address, as: UTF8.self), of: sandboxID))
