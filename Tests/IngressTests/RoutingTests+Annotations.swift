@@ -251,6 +251,16 @@ extension RoutingTests {
         }
     }
 
+    @Test func aPutIsRetriedAlsoIfItsBodyFollowsItsHead() async throws {
+        try await LiveProxy.run { proxy in
+            try proxy.scene.serve("web.test", ["proxy-next-upstream-tries": "3"])
+            try await proxy.apply()
+            // curl holds the body back until it is told to continue.
+            #expect(try proxy.get("web.test/close", "-X", "PUT", "-d1", "-H", "Expect: 100-continue") == "502")
+            #expect(try proxy.get("web.test/count") == "3")
+        }
+    }
+
     @Test func aCookieKeepsItsEndpointAndItsSideOfACanary() async throws {
         try await LiveProxy.run { proxy in
             try proxy.scene.serve("web.test/app", ["affinity": "cookie", "session-cookie-max-age": "60"])

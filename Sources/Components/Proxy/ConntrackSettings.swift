@@ -1,10 +1,11 @@
 internal import Glibc
 internal import Linux
 
-/// The conntrack sysctls that kube-proxy sets by default. Services work without them, too.
+/// The conntrack sysctls that kube-proxy sets. Services work without them, too.
 enum ConntrackSettings: String, CaseIterable {
     case establishedTimeout = "tcp_timeout_established"
     case closeWaitTimeout = "tcp_timeout_close_wait"
+    case beLiberal = "tcp_be_liberal"
     case buckets
     case entries = "max"
 
@@ -22,6 +23,9 @@ enum ConntrackSettings: String, CaseIterable {
         // If the entry of a half-closed connection expires, its last packets are not translated, and its port is reused
         // while the server still knows it.
         case .closeWaitTimeout: return current == 60 ? 3600 : nil
+        // A packet that conntrack takes to be outside the window is not translated, and its receiver resets the
+        // connection. kube-proxy drops such packets unless this is set, which breaks asymmetric routes.
+        case .beLiberal: return current == 0 ? 1 : nil
         case .buckets: return current < entries / 4 ? entries / 4 : nil
         case .entries: return current < entries ? entries : nil
         }

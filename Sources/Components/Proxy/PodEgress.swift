@@ -21,7 +21,7 @@ package enum PodEgress {
     static func rule(from own: CIDR, leaving pods: String) -> String {
         let header = own.family.nftHeader
         // Multicast and link-local packets stay on the bridge.
-        let beyond = own.family == .ipv4 ? "" : " ip6 daddr != fe00::/7"
+        let beyond = own.family == .ipv4 ? " ip daddr != 224.0.0.0/4" : " ip6 daddr != fe00::/7"
         return "\(header) saddr \(own) \(header) daddr != \(pods)\(beyond) masquerade"
     }
 }
