@@ -71,6 +71,15 @@ struct StatefulSetTests {
         #expect(self.names(simulation).count == left)
     }
 
+    @Test func aReadyPodThatIsBeingDeletedIsStillAvailable() throws {
+        var simulation = self.simulation(self.set())
+        simulation.run()
+        simulation.delete(CoreV1.Pod.resource, ObjectKey(namespace: "default", name: "db-2"), finalizer: "a.test/hold")
+        simulation.settle()
+        let status = try #require(simulation.world.get(AppsV1.StatefulSet.self, self.key)).status
+        #expect(status.updatedReplicas == 2 && status.availableReplicas == 3)
+    }
+
     @Test func parallelSetDoesNotWait() {
         let simulation = self.simulation(self.set { $0.spec.podManagementPolicy = "Parallel" })
         #expect(self.names(simulation) == ["db-0", "db-1", "db-2"])

@@ -156,6 +156,8 @@ struct DaemonPlan {
             namePrefix: "\(self.set.metadata.name)-"
         )
         pod.metadata.labels[RevisionHistory.hashLabel] = self.hash
+        pod.metadata.labels["pod-template-generation"] =
+            self.set.metadata.annotations["deprecated.daemonset.template.generation"]
         DaemonPlacement.bind(&pod, to: node)
         return .create(
             pod,

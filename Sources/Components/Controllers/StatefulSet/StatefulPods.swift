@@ -139,7 +139,7 @@ struct StatefulPods {
         status.observedGeneration = self.set.metadata.generation
         status.replicas = Int32(living.count)
         status.readyReplicas = Int32(living.count(where: \.isReady))
-        status.availableReplicas = Int32(active.count(where: self.isAvailable))
+        status.availableReplicas = Int32(living.count(where: self.hasBeenReadyLongEnough))
         status.updateRevision = self.updateRevision
         status.updatedReplicas = Int32(active.count { self.revision(of: $0) == self.updateRevision })
         status.currentRevision = self.currentRevision
@@ -162,7 +162,10 @@ struct StatefulPods {
     private func revision(of pod: CoreV1.Pod) -> String { pod.metadata.labels[RevisionHistory.hashLabel] ?? "" }
 
     private func isAvailable(_ pod: CoreV1.Pod) -> Bool {
-        guard pod.metadata.deletionTimestamp == nil else { return false }
+        pod.metadata.deletionTimestamp == nil && self.hasBeenReadyLongEnough(pod)
+    }
+
+    private func hasBeenReadyLongEnough(_ pod: CoreV1.Pod) -> Bool {
         let minimum = self.set.spec.minReadySeconds
         return pod.availableFrom(minReadySeconds: minimum, now: self.now).map { $0 <= self.now } ?? false
     }
