@@ -10,8 +10,8 @@ RUN_PACKAGES := crun runc containernetworking-plugins nftables iptables iproute2
 # After Debian 12, time zones such as US/Eastern and CET have a package of their own.
 RUN_PACKAGES += $(if $(filter-out 12.%,$(file < /etc/debian_version)),tzdata-legacy)
 PACKAGES := libnghttp2-dev libprotobuf-c-dev protobuf-c-compiler protobuf-compiler libprotobuf-dev liblmdb-dev libarchive-dev libcrypt-dev zlib1g-dev \
-    libyaml-dev libsystemd-dev libtomlplusplus-dev libjemalloc2 esbuild pkg-config python3 busybox-static $(RUN_PACKAGES)
-PEERS := age conntrack etcd-client etcd-server containerd skopeo docker-registry curl jq procps python3-websockets wrk wireguard-go wireguard-tools apparmor \
+    libzstd-dev libyaml-dev libsystemd-dev libtomlplusplus-dev libjemalloc2 esbuild pkg-config python3 busybox-static $(RUN_PACKAGES)
+PEERS := age conntrack etcd-client etcd-server containerd skopeo docker-registry curl jq procps python3-websockets python3-dnspython wrk wireguard-go wireguard-tools apparmor \
     openssl python3-venv shellcheck lua-check dbus-daemon tinyproxy-bin chromium-headless-shell chromium-driver python3-selenium fonts-inter e2fsprogs \
     binutils patchelf zstd xz-utils strace
 # Programs that the machine may not have in the versions that tests need (Tests/Testing/TestTools.swift).
@@ -68,7 +68,7 @@ CURRENT_PROGRAM = .build/$$($(release_is_current) && echo release || echo debug)
 # Either build can end a cluster.
 BUILT_PROGRAM = $(firstword $(wildcard .build/release/martlet .build/debug/martlet) martlet)
 
-.PHONY: help deps prepare peers test-deps build release release-bench release-cross dist package install docs hot-symbols test-build test test-unit test-long test-release test-vm test-vm-named test-vm-storage test-vm-upgrade test-upgrade test-library test-small-machine test-cluster-run conformance critest lint format chaos invariants compare-bindings compare-node compare-release generate bench bench-store bench-api bench-scheduler bench-scale bench-node bench-cli bench-client bench-cluster bench-tunnel bench-develop bench-network bench-scrape bench-tls bench-restore soak pause outage simulate simulate-volumes fuzz up example stop reset
+.PHONY: help deps prepare peers test-deps build release release-bench release-cross dist package install docs hot-symbols test-build test test-unit test-long test-release test-vm test-vm-named test-vm-storage test-vm-upgrade test-upgrade test-library test-small-machine test-cluster-run conformance critest lint format chaos invariants compare compare-bindings compare-node compare-release generate bench bench-store bench-api bench-scheduler bench-scale bench-node bench-cli bench-client bench-cluster bench-tunnel bench-develop bench-network bench-scrape bench-tls bench-restore soak pause outage simulate simulate-volumes fuzz up example stop reset
 
 help: ## Print this list.
 	@sed -n 's/^\([a-z-]*\):.*## /make \1\t/p' $(MAKEFILE_LIST)
@@ -285,6 +285,10 @@ test-small-machine: test-deps release ## Run the CRDs below CRDS=directory, 20 H
 test-cluster-run: build ## Run RUNS commands in clusters of their own, eight at a time, kill a tenth, and look for what they leave.
 	$(call install,jq procps)
 	$(SUDO) Tests/Release/cluster-run.sh $(CURRENT_PROGRAM) $(RUNS)
+
+compare: test-deps build ## Compare the part SUBJECT (controllers, dns, patches, pulls, webhooks) with its original in ORIGINALS=directory; SEEDS=0-499.
+	$(SUDO) Tests/Comparison/compare.py $(SUBJECT) $(if $(filter command,$(origin SEEDS)),$(SEEDS),0-499) \
+	    --martlet $(CURRENT_PROGRAM) --originals '$(or $(ORIGINALS),.)' --answers .build/answers
 
 compare-x509: test-build ## Compare the verdicts on COUNT new certificate chains, and on the x509-limbo vectors in LIMBO, with those of Go.
 	cd Tests/CertificatesTests/Oracle && { go run . chains $$$$ $(or $(COUNT),5000) $(if $(LIMBO),&& go run . limbo '$(abspath $(LIMBO))'); } > $(CURDIR)/.build/x509.jsonl

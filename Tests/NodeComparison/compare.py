@@ -13,13 +13,14 @@ import sys
 import time
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
-sys.path.insert(0, str(ROOT / "Tests/Harness"))
+sys.path[:0] = [str(ROOT / "Tests/Harness"), str(ROOT / "Tests/Comparison")]
 
 from differences import RightAnswers
 from machine import PATIENCE_SECONDS
 from node import Node, path_of
 from observation import Snapshot
-from scenario import STEPS, Scenario, batch_of, outage_of, wait_for
+from scenario import STEPS, Scenario, batch_of, outage_of
+from side import parse_seeds, prepare_environment, wait_for
 
 # This is longer than the kubelet's first back-off, than its period between two looks at a pod, and than a probe takes
 # to fail.
@@ -40,8 +41,7 @@ def parse_options():
     parser.add_argument("--record", action="store_true", help="only collect Kubernetes' answers")
     parser.add_argument("--show", action="store_true", help="only print the scenarios and their pods")
     options = parser.parse_args()
-    ranges = [[int(number) for number in text.split("-")] for text in options.seeds]
-    options.seeds = sorted({seed for ends in ranges for seed in range(ends[0], ends[-1] + 1)})
+    options.seeds = parse_seeds(options.seeds)
     return options
 
 
@@ -184,9 +184,8 @@ def compare(scenarios, answers, options):
 
 def main():
     options = parse_options()
-    os.environ.update(ROOT=str(ROOT), MARTLET_PROGRAM=os.path.realpath(options.martlet))
+    prepare_environment(options.martlet)
     options.kubernetes = options.kubernetes and os.path.realpath(options.kubernetes)
-    os.environ["PATH"] += ":/usr/sbin:/sbin"
     answers, differing = Answers(options.answers), 0
     for _, seeds in itertools.groupby(options.seeds, batch_of):
         scenarios = [Scenario(seed) for seed in seeds]

@@ -9,7 +9,6 @@ CONTROLLERS=garbagecollector,root-ca-cert-publisher,persistentvolume-binder,pvc-
 start_node() {
     mount -t tmpfs -o mode=755 none /mnt && mkdir /mnt/share && make_actor || return
     start_side_of_$side && start_registry &&
-        kubectl config view --raw --flatten -o json > $D/access.json &&
         until_true kubectl wait node/node --for condition=Ready --timeout 0 &&
         start_driver && until_true eval 'kubectl get csinode/node -o json | grep compare.martlet.io' &&
         until_true skopeo copy --dest-tls-verify=false docker-archive:$D/image/pulled.tar docker://127.0.0.1:5000/actor:1

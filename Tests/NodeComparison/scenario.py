@@ -7,12 +7,11 @@ import hashlib
 import json
 import random
 import shutil
-import time
 import typing
 
-from machine import PATIENCE_SECONDS, MachineError
 from node import path_of
 from pods import IMAGE, SECOND_IMAGE, PodGenerator, encoded
+from side import wait_for
 
 BATCH_SIZE = 25
 STEPS = ["start", "change", "fault", "recovery", "deletion", "release"]
@@ -42,14 +41,6 @@ def batch_of(seed):
 
 def outage_of(seed):
     return OUTAGES[batch_of(seed) % len(OUTAGES)]
-
-
-def wait_for(condition, subject):
-    deadline = time.monotonic() + PATIENCE_SECONDS
-    while not condition():
-        if time.monotonic() > deadline:
-            raise MachineError(f"timed out: {subject}")
-        time.sleep(0.2)
 
 
 class Scenario:

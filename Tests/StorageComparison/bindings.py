@@ -14,9 +14,10 @@ import sys
 import time
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
-sys.path[:0] = [str(ROOT / "Tests/Harness"), str(ROOT / "Tests/NodeComparison")]
+sys.path[:0] = [str(ROOT / "Tests" / folder) for folder in ["Harness", "Comparison", "NodeComparison"]]
 
 from node import Node, path_of
+from side import parse_seeds, prepare_environment
 
 # More claims would overflow the controller's queue of events.
 BATCH_SIZE = 500
@@ -172,15 +173,11 @@ class ControlPlane(Node):
     """kube-apiserver and the binder, without a kubelet."""
 
     def start(self, programs):
-        self.enter()
-        self.run(f"""peers='{programs}' address=192.0.2.1 && . "$ROOT/Tests/Benchmarks/real-kubernetes.sh" &&
-            make_credentials && mkdir $D/etcd && mount -t tmpfs none $D/etcd && start_etcd &&
-            start_apiserver --disable-admission-plugins StorageObjectInUseProtection &&
-            start_controllers --controllers persistentvolume-binder --pvclaimbinder-sync-period {SYNC_SECONDS}s \\
+        self.start_apiserver(programs, "--disable-admission-plugins StorageObjectInUseProtection")
+        self.run(f"""start_controllers --controllers persistentvolume-binder --pvclaimbinder-sync-period {SYNC_SECONDS}s \\
                 --kube-api-qps 1000 --kube-api-burst 1000 &&
-            until_true grep 'Caches are synced' $D/controllers.log &&
-            kubectl config view --raw --flatten -o json > $D/access.json""")
-        self.connection = self.connect()
+            until_true grep 'Caches are synced' $D/controllers.log""")
+        self.connect()
         self.uids = {}
 
     def take(self, action, claim_name):
@@ -234,10 +231,8 @@ def main():
     parser.add_argument("--kubernetes", metavar="DIRECTORY", required=True, help="the programs whose answers are right")
     parser.add_argument("--martlet", default=os.environ.get("MARTLET_PROGRAM", ROOT / ".build/debug/martlet"))
     options = parser.parse_args()
-    os.environ.update(ROOT=str(ROOT), MARTLET_PROGRAM=os.path.realpath(options.martlet))
-    os.environ["PATH"] += ":/usr/sbin:/sbin"
-    ends = [int(number) for number in options.seeds.split("-")]
-    for _, seeds in itertools.groupby(range(ends[0], ends[-1] + 1), lambda seed: seed // BATCH_SIZE):
+    prepare_environment(options.martlet)
+    for _, seeds in itertools.groupby(parse_seeds([options.seeds]), lambda seed: seed // BATCH_SIZE):
         with ControlPlane("kubernetes").running(os.path.realpath(options.kubernetes)) as plane:
             for case in plane.submit(plane.play, list(map(Scenario, seeds))).result():
                 print(json.dumps(case, separators=(",", ":")), flush=True)

@@ -13,11 +13,11 @@ import time
 
 HERE = pathlib.Path(__file__).resolve().parent
 ROOT = HERE.parents[1]
-sys.path[:0] = [str(ROOT / "Tests/Harness"), str(ROOT / "Tests/NodeComparison")]
+sys.path[:0] = [str(ROOT / "Tests" / folder) for folder in ["Harness", "Comparison", "NodeComparison"]]
 
 from machine import PATIENCE_SECONDS
 from node import Node, path_of
-from scenario import wait_for
+from side import prepare_environment, wait_for
 
 ANSWERS = HERE / "csi.txt"
 DRIVER = "failing.martlet.io"
@@ -188,8 +188,7 @@ def main():
     parser.add_argument("--record", metavar="DIRECTORY", help=f"only write {ANSWERS.name}, with Kubernetes' programs from there")
     parser.add_argument("--martlet", default=os.environ.get("MARTLET_PROGRAM", ROOT / ".build/debug/martlet"))
     options = parser.parse_args()
-    os.environ.update(ROOT=str(ROOT), MARTLET_PROGRAM=os.path.realpath(options.martlet))
-    os.environ["PATH"] += ":/usr/sbin:/sbin"
+    prepare_environment(options.martlet)
     if options.record:
         with Node("kubernetes").running(os.path.realpath(options.record)) as node:
             ANSWERS.write_text("\n".join(node.submit(play, node, None).result()) + "\n")
