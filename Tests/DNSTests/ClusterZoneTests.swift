@@ -139,6 +139,28 @@ struct ClusterZoneTests {
         #expect(try self.probe.ask("9.0.244.10.in-addr.arpa", .ptr) == "a.web~")
     }
 
+    @Test(arguments: [
+        (". {\nkubernetes local other.local\n}", "web~", "10.96.0.7"),
+        (". {\nkubernetes local other.local\n}", "web.default.svc.other.local", "10.96.0.7"),
+        (". {\nkubernetes corp.test\n}", "www.corp.test", "NXDOMAIN"),
+        (". {\nkubernetes corp.test {\nfallthrough\n}\n}", "www.corp.test", "pending"),
+        (". {\nkubernetes corp.test\n}\ncorp.test {\nforward . 192.0.2.1\n}", "www.corp.test", "pending"),
+        (". {\nhosts {\n10.0.0.1 a.test\n}\nhosts {\n10.0.0.2 b.test\n}\n}", "a.test", "10.0.0.1"),
+    ])
+    mutating func onePartOfACorefileHidesNoOther(corefile: String, name: String, answer: String) throws {
+        self.probe.service.configure(try CorefileReader(corefile).corefile)
+        #expect(try self.probe.ask(name) == answer)
+    }
+
+    @Test mutating func anAnswerDrawsOnALimitedNumberOfTargets() throws {
+        let ports = (1...200).map { "{name: p\($0), port: 1}" }.joined(separator: ", ")
+        let endpoints = (1...200).map { "{addresses: [10.9.9.\($0)], hostname: a}" }.joined(separator: ", ")
+        try self.probe.add(slice: "idle", of: "idle", "ports: [\(ports)], endpoints: [\(endpoints)]")
+        let reply = try self.probe.reply(to: ServiceProbe.query("idle~", .srv), overTCP: true)
+        #expect(reply.summary == "a.idle~:1")
+        #expect(reply.additionals.count == HostMatch.candidatesMax / 200)
+    }
+
     @Test mutating func aSliceOfNamesMakesAHeadlessServiceAnAlias() throws {
         try self.probe.add(slice: "idle", of: "idle", "addressType: FQDN, endpoints: [{addresses: [db.example.org]}]")
         #expect(try self.probe.ask("idle~", .cname) == "db.example.org.")

@@ -93,6 +93,7 @@ struct CorefileTests {
     @Test(arguments: [
         "kubernetes cluster.local {\nfallthrough\n}", "kubernetes {\nfallthrough cluster.local\n}",
         "loadbalance weighted /etc/weights", "rewrite name a.test b.test answer value (.*) {1}",
+        "cache\n}\n. {\nloadbalance",
     ])
     func whatIsFollowedOnlyInPartIsToldOf(lines: String) throws {
         #expect(try CorefileReader(". {\n\(lines)\n}").problems.count == 1)

@@ -7,8 +7,6 @@ struct Corefile: Equatable, Sendable {
         /// The TTL of the cluster's records, and of negative answers for its names.
         var timeToLiveSeconds: UInt32 = 5
         var answersForPods = true
-        /// The domains that the plugin names. The cluster's own is served even if it is not among them.
-        var domains: [WireName] = []
     }
 
     /// The `cache` plugin.
@@ -38,13 +36,15 @@ struct Corefile: Equatable, Sendable {
         var cache: Cache?
     }
 
-    /// The plugins of a server block that act before the cluster's names are looked up, for one of its zones.
+    /// The plugins of a server block that act before a query is forwarded, for one of its zones.
     struct ServerBlock: Equatable, Sendable {
         var zone = WireName()
         /// The `rewrite name` rules, of which the first that matches counts.
         var rewrites: [NameRewrite] = []
         var templates: [AnswerTemplate] = []
         var hosts = HostTable()
+        /// The domains of the `kubernetes` plugin. The cluster's own is served even if it is not among them.
+        var clusterDomains: [WireName] = []
         /// The `loadbalance` plugin.
         var shufflesAddresses = false
     }

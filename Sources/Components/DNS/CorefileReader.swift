@@ -10,7 +10,7 @@ struct CorefileReader {
 
     private static let reverseZones = WireName(known: "arpa")
 
-    /// The limit on routes, because every forwarded query searches them.
+    /// The limit on routes and on server blocks, because every forwarded query searches them.
     private static let routesMax = 2000
 
     private(set) var corefile = Corefile()
@@ -20,7 +20,8 @@ struct CorefileReader {
     init(_ text: String) throws(CorefileDirective.Malformed) {
         for server in try CorefileDirective.all(in: text) {
             let zones = self.zones(of: server)
-            guard self.corefile.routes.count + zones.count * server.block.count <= Self.routesMax else {
+            let count = max(self.corefile.routes.count, self.corefile.blocks.count)
+            guard count + zones.count * server.block.count <= Self.routesMax else {
                 self.passOver(server, "is beyond the limit of zones")
                 continue
             }
@@ -49,6 +50,10 @@ struct CorefileReader {
                 self.passOver(CorefileDirective(line: server.line, words: [String(word)]), "is no zone at port 53")
                 return nil
             }
+            guard !self.corefile.blocks.contains(where: { $0.zone == zone }) else {
+                self.passOver(CorefileDirective(line: server.line, words: [String(word)]), "has a server block already")
+                return nil
+            }
             return zone
         }
     }
@@ -61,8 +66,8 @@ struct CorefileReader {
             switch plugin.name {
             case "forward": routes += self.route(plugin).map { [$0] } ?? []
             case "cache": cache = self.cache(plugin)
-            case "kubernetes": self.readKubernetes(plugin, zones: zones)
-            case "hosts": block.hosts = self.hosts(plugin)
+            case "kubernetes": block.clusterDomains += self.readKubernetes(plugin, zones: zones)
+            case "hosts": self.readHosts(plugin, into: &block.hosts)
             case "rewrite": block.rewrites += self.rewrite(plugin).map { [$0] } ?? []
             case "template": block.templates += self.template(plugin, zones: zones).map { [$0] } ?? []
             case "loadbalance" where ["", "round_robin"].contains(plugin.arguments.joined()) && plugin.block.isEmpty:
@@ -141,13 +146,13 @@ struct CorefileReader {
         return cache
     }
 
-    private mutating func readKubernetes(_ plugin: CorefileDirective, zones: [WireName]) {
+    /// Returns the domains that the plugin serves.
+    private mutating func readKubernetes(_ plugin: CorefileDirective, zones: [WireName]) -> [WireName] {
         func isReverse(_ word: String) -> Bool {
             CIDR(word) != nil || WireName(word)?.depth(below: Self.reverseZones) != nil
         }
         let named = plugin.arguments.filter { !isReverse($0) }.compactMap { WireName($0) }
-        let domains = plugin.arguments.isEmpty ? zones.filter { !isReverse($0.text) } : named
-        self.corefile.kubernetes.domains += domains.filter { $0 != WireName() }
+        var domains = plugin.arguments.isEmpty ? zones.filter { !isReverse($0.text) } : named
         for option in plugin.block {
             // Addresses that the cluster does not know are always forwarded, and its own names never.
             if option.name == "fallthrough", !option.arguments.isEmpty, option.arguments.allSatisfy(isReverse) {
@@ -157,15 +162,19 @@ struct CorefileReader {
                 self.corefile.kubernetes.timeToLiveSeconds = seconds
             } else if option.words == ["pods", "insecure"] || option.words == ["pods", "disabled"] {
                 self.corefile.kubernetes.answersForPods = option.words[1] == "insecure"
+            } else if option.name == "fallthrough" {
+                // A further domain would hide the names that are meant to be forwarded.
+                domains = []
+                self.passOver(option, "is not supported, so the cluster's names are only in its own domain")
             } else {
                 self.passOver(option)
             }
         }
+        return domains.filter { $0 != WireName() }
     }
 
-    private mutating func hosts(_ plugin: CorefileDirective) -> HostTable {
+    private mutating func readHosts(_ plugin: CorefileDirective, into table: inout HostTable) {
         if !plugin.arguments.isEmpty { self.passOver(plugin, "names a file, which is not read") }
-        var table = HostTable()
         for option in plugin.block where !["fallthrough", "reload"].contains(option.name) {
             let names = option.arguments.compactMap { WireName($0) }
             if let seconds = Self.timeToLive(option) {
@@ -178,7 +187,6 @@ struct CorefileReader {
                 self.passOver(option, "is no address with names")
             }
         }
-        return table
     }
 
     private mutating func rewrite(_ plugin: CorefileDirective) -> NameRewrite? {

@@ -1,6 +1,10 @@
 /// The hosts and ports of a Service that a name selects: all, one endpoint's (`db-0.db`), or one port's
 /// (`_sql._tcp.db`).
 struct HostMatch {
+    /// The most hosts, or pairs of a host and a port, that one answer draws on. No message holds half as many, and a
+    /// Service with millions must not hold up the queries for other names.
+    static let candidatesMax = 10_000
+
     let service: ZoneEntry
     /// The slices whose endpoints are the hosts; nil if those are the Service's ClusterIPs.
     let slices: [ZoneEntry]?
@@ -19,18 +23,34 @@ struct HostMatch {
         return count
     }
 
-    /// Calls `body` with each selected host, and with the Service or slice that has it.
-    func forEachHost(_ body: (ZoneEntry.Item, ZoneEntry) -> Void) {
+    /// Calls `body` with each selected host, up to `candidatesMax`.
+    func forEachHost(_ body: (ZoneEntry.Item) -> Void) {
+        var left = Self.candidatesMax
         self.forEachPart { part in
-            for host in self.hosts(of: part) { body(host, part) }
+            for host in self.hosts(of: part).prefix(left) {
+                left -= 1
+                body(host)
+            }
         }
     }
 
-    /// The selected ports of a Service or slice.
-    func ports(of part: ZoneEntry) -> ZoneEntry.Items { part.items(.port, named: self.isOfPort ? self.prefix : nil) }
+    /// Calls `body` with each pair of a selected host and a selected port, up to `candidatesMax`.
+    func forEachTarget(_ body: (_ host: ZoneEntry.Item, _ port: ZoneEntry.Item) -> Void) {
+        var left = Self.candidatesMax
+        self.forEachPart { part in
+            let ports = Array(self.ports(of: part))
+            for host in self.hosts(of: part).prefix(left) {
+                for port in ports.prefix(left) {
+                    left -= 1
+                    body(host, port)
+                }
+            }
+        }
+    }
 
-    /// True if a Service or slice has a selected port.
-    func hasPort(_ part: ZoneEntry) -> Bool { self.ports(of: part).contains { _ in true } }
+    private func ports(of part: ZoneEntry) -> ZoneEntry.Items {
+        part.items(.port, named: self.isOfPort ? self.prefix : nil)
+    }
 
     private func hosts(of part: ZoneEntry) -> ZoneEntry.Items {
         part.items(.host, named: self.isOfPort ? nil : self.prefix)
@@ -38,7 +58,7 @@ struct HostMatch {
 
     private func forEachPart(_ body: (ZoneEntry) -> Void) {
         func visit(_ part: ZoneEntry) {
-            if !self.isOfPort || self.hasPort(part) { body(part) }
+            if !self.isOfPort || self.ports(of: part).contains(where: { _ in true }) { body(part) }
         }
         if let slices { slices.forEach(visit) } else { visit(self.service) }
     }

@@ -104,7 +104,7 @@ struct NameService: Sendable {
             reply.finish(.noError, to: query, isAuthoritative: true)
             return .answered
         }
-        let finding = self.answers.answer(query, into: &reply)
+        let finding = self.answers.answer(query, domains: block.clusterDomains, into: &reply)
         switch finding {
         case .elsewhere:
             return self.answerFromCache(query, into: &reply, at: now)

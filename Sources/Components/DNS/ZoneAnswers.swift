@@ -3,7 +3,7 @@ internal import DNSMessages
 
 /// Writes the records of one name of a `ClusterZone`, as CoreDNS' plugin `kubernetes` has them.
 ///
-/// The names of Services and their endpoints, and names that do not exist, take no allocation.
+/// Short lists of addresses, and names that do not exist, take no allocation.
 struct ZoneAnswers: Sendable {
     /// The result of looking up a name in the zone.
     enum Finding: Equatable {
@@ -40,9 +40,13 @@ struct ZoneAnswers: Sendable {
 
     private var seconds: UInt32 { self.settings.timeToLiveSeconds }
 
-    mutating func answer(_ query: borrowing DNSQuery, into reply: inout DNSReply) -> Finding {
-        self.domain = self.settings.domains.first { query.name.depth(below: $0) != nil } ?? self.zone.domain
-        guard let depth = query.name.depth(below: self.domain) else { return self.answerReverse(query, into: &reply) }
+    /// - Parameter domains: those under which the zone is served besides its own.
+    mutating func answer(_ query: borrowing DNSQuery, domains: [WireName], into reply: inout DNSReply) -> Finding {
+        self.domain = self.longestDomain(of: query.name, among: domains)
+        guard let depth = query.name.depth(below: self.domain) else {
+            self.domain = domains.first ?? self.zone.domain
+            return self.answerReverse(query, into: &reply)
+        }
         reply.shufflesAddresses = true
         guard depth > 0 else { return self.answerApex(query, into: &reply) }
         let top = query.name.offset(ofLabel: depth - 1)
@@ -79,6 +83,16 @@ struct ZoneAnswers: Sendable {
         }
     }
 
+    /// Returns the longest domain that holds a name, or else the zone's own.
+    private func longestDomain(of name: WireName, among domains: [WireName]) -> WireName {
+        var longest = self.zone.domain
+        for domain in domains {
+            guard let depth = name.depth(below: domain), depth < name.depth(below: longest) ?? .max else { continue }
+            longest = domain
+        }
+        return longest
+    }
+
     private func answerApex(_ query: borrowing DNSQuery, into reply: inout DNSReply) -> Finding {
         if query.type == .soa { self.addAuthority(for: query, to: .answer, of: &reply) }
         if query.type == .ns {
@@ -100,7 +114,7 @@ struct ZoneAnswers: Sendable {
         let slices = service.isHeadless || depth == 1 ? self.zone.slices[service.key] ?? [] : nil
         let match = HostMatch(service: service, slices: slices, prefix: prefix, isOfPort: depth == 2)
         var exists = false
-        match.forEachHost { host, _ in
+        match.forEachHost { host in
             exists = true
             reply.add(address: host.value, for: query.type, seconds: self.seconds)
         }
@@ -113,20 +127,17 @@ struct ZoneAnswers: Sendable {
     /// Adds the SRV records, and the addresses of their targets, which spares clients a query for each.
     private func addTargets(of match: HostMatch, to reply: inout DNSReply) {
         let weight = max(1, 100 / max(1, match.targetCount))
-        match.forEachHost { host, part in
-            guard !reply.isFull, self.canName(host.name, in: part) else { return }
-            for port in match.ports(of: part) {
-                guard !reply.isFull else { return }
-                reply.add(.srv, seconds: self.seconds) { data in
-                    // The priority is 0. A target is never compressed (RFC 2782).
-                    data.append(number: UInt32(weight))
-                    data += port.value
-                    self.append(host.name, in: part, to: &data)
-                }
+        match.forEachTarget { host, port in
+            guard !reply.isFull, self.canName(host.name, in: match.service) else { return }
+            reply.add(.srv, seconds: self.seconds) { data in
+                // The priority is 0. A target is never compressed (RFC 2782).
+                data.append(number: UInt32(weight))
+                data += port.value
+                self.append(host.name, in: match.service, to: &data)
             }
         }
-        match.forEachHost { host, part in
-            guard !reply.isFull, match.hasPort(part), self.canName(host.name, in: part) else { return }
+        match.forEachTarget { host, _ in
+            guard !reply.isFull, self.canName(host.name, in: match.service) else { return }
             let type = host.value.count == 4 ? DNSType.a : .aaaa
             reply.add(type, to: .additional, owner: (host.name, match.prefix.count), seconds: self.seconds) {
                 $0 += host.value
@@ -134,9 +145,8 @@ struct ZoneAnswers: Sendable {
         }
     }
 
-    private mutating func answerReverse(_ query: borrowing DNSQuery, into reply: inout DNSReply) -> Finding {
+    private func answerReverse(_ query: borrowing DNSQuery, into reply: inout DNSReply) -> Finding {
         guard query.type == .ptr, let address = UInt128(reverseName: query.name) else { return .elsewhere }
-        self.domain = self.settings.domains.first ?? self.zone.domain
         let all = self.zone.owners(of: address)
         let owners = all.first(where: \.hasClusterIP).map { [$0] } ?? all
         for owner in owners where !reply.isFull {
