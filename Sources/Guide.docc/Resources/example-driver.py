@@ -91,7 +91,8 @@ class Driver:
             path.mkdir(parents=True, exist_ok=True)
             path.chmod(0o777)
             mount = {"hostPath": str(path), "containerPath": f"/scratch/{device}", "options": ["bind", "rw"]}
-            spec["devices"].append({"name": f"{device}-{uid}", "containerEdits": {"mounts": [mount]}})
+            edits = {"mounts": [mount], "env": [f"SCRATCH={mount['containerPath']}"]}
+            spec["devices"].append({"name": f"{device}-{uid}", "containerEdits": edits})
             cdi_name = f"{spec['kind']}={device}-{uid}"
             answer.append((1, encode((1, result["request"]), (2, result["pool"]), (3, device), (4, cdi_name))))
         self.specs.mkdir(exist_ok=True)

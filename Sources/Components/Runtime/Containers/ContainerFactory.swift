@@ -145,7 +145,9 @@ struct ContainerFactory: Sendable {
             cgroup: record.cgroup,
             processNamespace: try await self.processNamespace(record, sandbox)
         )
-        let specification = try await BlockingWork.run { try builder.build() }
+        let specification = try await BlockingWork.run {
+            try builder.build(deviceEdits: CDIEdits.resolve(for: record.config))
+        }
         let ociRuntime = try await BlockingWork.run { [config] in
             self.tasks.handlers.program(for: config, in: sandbox, layers: layers)
         }
@@ -154,7 +156,6 @@ struct ContainerFactory: Sendable {
         let streams = try await BlockingWork.run {
             var specification = specification
             specification.annotations[SeccompCache.annotation] = compiled
-            for edits in try CDIEdits.resolve(for: record.config) { try edits.apply(to: &specification) }
             try JSONFile.write(specification, to: bundle + "/config.json", durable: false)
             return try ContainerIO(context: self.context).makeStreams(record)
         }

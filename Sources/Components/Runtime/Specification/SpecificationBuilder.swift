@@ -34,7 +34,8 @@ struct SpecificationBuilder {
     private var isPrivileged: Bool { self.security.privileged }
 
     /// Blocks, because it looks at the sources of mounts and at devices.
-    func build() throws -> OCISpecification {
+    /// - Parameter deviceEdits: the changes that the container's CDI devices ask for.
+    func build(deviceEdits: [CDIEdits]) throws -> OCISpecification {
         let mounts = try MountBuilder(
             config: self.config,
             files: self.sandboxFiles,
@@ -49,7 +50,7 @@ struct SpecificationBuilder {
         )
         var linux = self.linux()
         linux.seccomp = try SeccompProfile.make(self.security, capabilities: capabilities.bounding)
-        return OCISpecification(
+        var specification = OCISpecification(
             process: try self.process(capabilities),
             root: .init(path: "rootfs", readonly: self.security.readonlyRootfs),
             hostname: nil,
@@ -61,6 +62,9 @@ struct SpecificationBuilder {
             ],
             linux: linux
         )
+        for edits in deviceEdits { try edits.apply(to: &specification) }
+        if self.lacksHome(specification.process.env) { specification.process.env.append("HOME=/") }
+        return specification
     }
 
     // MARK: process
@@ -118,12 +122,17 @@ struct SpecificationBuilder {
             if parts.count == 2 { set(String(parts[0]), String(parts[1])) }
         }
         for entry in self.config.envs { set(entry.key, String(decoding: entry.value, as: UTF8.self)) }
-        // The OCI runtime takes HOME from /etc/passwd. For a user who is not there, runc sets `/` and crun 1.8 nothing.
-        if values["HOME"] == nil, !self.user.hasAccount {
-            let targets = self.config.mounts.map { $0.containerPath.split(separator: "/").joined(separator: "/") }
-            if !targets.contains("etc"), !targets.contains("etc/passwd") { set("HOME", "/") }
-        }
         return names.map { "\($0)=\(values[$0] ?? "")" }
+    }
+
+    /// The OCI runtime takes HOME from /etc/passwd, and puts it last. For a user who is not there, runc sets `/` and
+    /// crun 1.8 nothing.
+    private func lacksHome(_ environment: [String]) -> Bool {
+        guard !self.user.hasAccount, !environment.contains(where: { $0.utf8.starts(with: "HOME=".utf8) }) else {
+            return false
+        }
+        let targets = self.config.mounts.map { $0.containerPath.split(separator: "/").joined(separator: "/") }
+        return !targets.contains("etc") && !targets.contains("etc/passwd")
     }
 
     // MARK: isolation
