@@ -409,9 +409,9 @@ bench-tunnel: peers release ## Print the rates of exec and logs behind NAT besid
 bench-develop: peers release-bench ## Print the costs of named clusters, copies and envtest (ENVTEST=program of Tests/Benchmarks/envtest.go), beside the programs in KUBERNETES=directory.
 	$(SUDO) env KUBERNETES='$(KUBERNETES)' ENVTEST='$(ENVTEST)' Tests/Benchmarks/develop.sh .build/release/martlet
 
-bench-network: peers release ## Print the costs of Services (beside those of KUBE_PROXY=path), policies, DNS, ingress and waking; QUICK=1 for a short look.
+bench-network: peers release ## Print the costs of Services (beside those of KUBE_PROXY=path), policies, DNS (beside COREDNS=path), ingress and waking; QUICK=1 for a short look.
 	$(call install,python3 openssl dnsperf dnsmasq-base)
-	$(SUDO) env QUICK=$(QUICK) KUBE_PROXY=$(KUBE_PROXY) Tests/Benchmarks/network.sh .build/release/martlet $(PARTS)
+	$(SUDO) env QUICK=$(QUICK) KUBE_PROXY=$(KUBE_PROXY) COREDNS=$(COREDNS) Tests/Benchmarks/network.sh .build/release/martlet $(PARTS)
 
 bench-scrape: peers release ## Print what a scrape of a node with 100 pods costs, beside the kubelet and kube-apiserver in KUBERNETES=directory.
 	$(SUDO) Tests/Benchmarks/scrape.sh .build/release/martlet $(KUBERNETES)

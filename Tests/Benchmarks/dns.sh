@@ -1,6 +1,6 @@
 #!/bin/bash
 # A part of `make bench-network`: the DNS server's rate, processor time and memory with 100,000 names of the cluster,
-# beside dnsmasq with the same names, in namespaces of this machine.
+# beside dnsmasq with the same names and the program COREDNS, if that is set, in namespaces of this machine.
 # Usage: dns.sh MARTLET [SERVICES], where SERVICES of the names have a ClusterIP and the rest are endpoints' hostnames.
 set -uo pipefail
 export PATH=$PATH:/usr/sbin:/sbin
@@ -55,8 +55,32 @@ dnsmasq --keep-in-foreground --conf-file=/dev/null --pid-file= --user=root --por
     --bind-interfaces --no-resolv --no-hosts --addn-hosts=$D/hosts --local=/cluster.local/ & theirs=$!
 is_denied() { [[ $(busybox nslookup -type=a -port=$1 none.default.svc.cluster.local 127.0.0.1) = *NXDOMAIN* ]]; }
 until_true is_denied 5301; until_true is_denied 5302
+coredns=
+if [ -n "${COREDNS:-}" ]; then
+    # These are the plugins of kubeadm's Corefile that a query passes.
+    cat > $D/Corefile <<END
+.:5303 {
+    errors
+    kubernetes cluster.local in-addr.arpa ip6.arpa {
+        kubeconfig $D/kubeconfig
+        pods insecure
+        fallthrough in-addr.arpa ip6.arpa
+        ttl 30
+    }
+    prometheus 127.0.0.1:9253
+    forward . $D/resolv.conf
+    cache 30 {
+        disable success cluster.local
+        disable denial cluster.local
+    }
+    loadbalance
+}
+END
+    "$COREDNS" -conf $D/Corefile >> $D/log 2>&1 & coredns=$!
+    until_true is_denied 5303
+fi
 memory() { awk '/^RssAnon/ { print int($2 / 1024) " MiB" }' /proc/$1/status; }
-row "DNS: anonymous memory with $names names" "$(memory $ours); dnsmasq $(memory $theirs)"
+row "DNS: anonymous memory with $names names" "$(memory $ours); dnsmasq $(memory $theirs)${coredns:+; CoreDNS $(memory $coredns)}"
 
 ticks() { awk '{ print $14 + $15 }' /proc/$1/stat; }
 # measure PID PORT QUERIES CODE [OPTION…]: the rate of the replies that have this code, and processor time for each.
@@ -69,8 +93,8 @@ measure() {
 }
 for kind in Services:NOERROR endpoints:NOERROR denials:NXDOMAIN; do
     [ -s $D/${kind%:*} ] || continue
-    row "DNS: ${kind%:*}, rate and processor time a query" \
-        "$(measure $ours 5301 ${kind/:/ }); dnsmasq $(measure $theirs 5302 ${kind/:/ })"
+    result="$(measure $ours 5301 ${kind/:/ }); dnsmasq $(measure $theirs 5302 ${kind/:/ })"
+    row "DNS: ${kind%:*}, rate and processor time a query" "$result${coredns:+; CoreDNS $(measure $coredns 5303 ${kind/:/ })}"
 done
 
 dnsperf -s 127.0.0.1 -p 5301 -a 127.0.0.2 -d $D/flood -l 3 -t 1 -q 1000 > /dev/null 2>&1 & flood=$!
