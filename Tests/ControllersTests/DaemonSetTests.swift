@@ -136,6 +136,19 @@ struct DaemonSetTests {
         #expect(self.targets(simulation) == ["n1", "n2"])
     }
 
+    @Test(arguments: [(surge: 0, podCount: 2), (surge: 1, podCount: 3)])
+    func aStoppingPodCountsAndIsReplacedAtOnceOnlyWithSurge(surge: Int32, podCount: Int) throws {
+        var simulation = self.simulation()
+        simulation.change(AppsV1.DaemonSet.self, self.key) {
+            $0.spec.updateStrategy.rollingUpdate = .init { $0.maxSurge = IntStr.IntOrString(surge) }
+        }
+        let pod = try #require(simulation.world.list(CoreV1.Pod.self).first)
+        simulation.delete(CoreV1.Pod.resource, ObjectKey(pod.metadata), finalizer: "a.test/hold")
+        simulation.settle()
+        #expect(simulation.world.list(CoreV1.Pod.self).count == podCount)
+        #expect(simulation.world.get(AppsV1.DaemonSet.self, self.key)?.status.currentNumberScheduled == 2)
+    }
+
     @Test func revisionsSayWhatChangedThem() throws {
         var simulation = self.simulation()
         simulation.change(AppsV1.DaemonSet.self, self.key) {

@@ -40,10 +40,13 @@ struct DaemonPlan {
         }
     }
 
-    /// Pods for nodes without one. A node whose pod is still stopping, or failed, waits.
+    /// Pods for nodes without one. A node whose pod has failed waits, and so does one whose pod is still stopping,
+    /// unless `maxSurge` allows two on a node.
     var creations: [Write] {
         let held = Set(self.failed.compactMap(DaemonPlacement.node))
-        return self.wanted.filter { self.pods[$0] == nil && !held.contains($0) }.map(self.create)
+        let allowsSurge = self.surgeMax > 0
+        let empty = self.wanted.filter { allowsSurge ? self.staying(on: $0).isEmpty : self.pods[$0] == nil }
+        return empty.filter { !held.contains($0) }.map(self.create)
     }
 
     /// Pods on nodes that they do not belong on, and those that are too many on one node.
@@ -105,12 +108,13 @@ struct DaemonPlan {
 
     var status: AppsV1.DaemonSetStatus {
         var status = self.set.status
-        let current = self.wanted.compactMap(self.current)
+        // A node's oldest pod counts until it is gone, so that an update is not complete while old pods are stopping.
+        let current = self.wanted.compactMap { self.pods[$0]?.first }
         status.desiredNumberScheduled = Int32(self.wanted.count)
         status.currentNumberScheduled = Int32(current.count)
         status.numberMisscheduled = Int32(Set(self.pods.keys).subtracting(self.wanted + [""]).count)
         status.numberReady = Int32(current.count(where: \.isReady))
-        status.numberAvailable = Int32(self.wanted.count(where: self.isAvailable))
+        status.numberAvailable = Int32(current.count(where: self.isAvailable))
         status.numberUnavailable = status.desiredNumberScheduled - status.numberAvailable
         status.updatedNumberScheduled = Int32(current.count(where: self.isUpdated))
         status.observedGeneration = self.set.metadata.generation
