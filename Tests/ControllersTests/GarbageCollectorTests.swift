@@ -117,6 +117,35 @@ struct GarbageCollectorTests {
         #expect(self.names(simulation).isEmpty)
     }
 
+    @Test func foregroundDeletionAlsoTakesWhatItDoesNotWaitFor() throws {
+        var simulation = Simulation([GarbageCollector()])
+        try self.make(&simulation, "a")
+        for name in ["slow", "free"] { try self.make(&simulation, name, owners: ["a"]) }
+        simulation.change(CoreV1.ConfigMap.self, self.key("slow")) { $0.metadata.finalizers = ["test/slow"] }
+        simulation.change(CoreV1.ConfigMap.self, self.key("free")) {
+            $0.metadata.ownerReferences[0].blockOwnerDeletion = false
+        }
+        simulation.settle()
+        simulation.delete(CoreV1.ConfigMap.resource, self.key("a"), finalizer: "foregroundDeletion")
+        simulation.settle()
+        #expect(self.names(simulation) == ["a", "slow"])
+    }
+
+    @Test func aDependentThatAsksForForegroundDeletionWaitsForItsOwn() throws {
+        var simulation = Simulation([GarbageCollector()])
+        try self.make(&simulation, "a")
+        try self.make(&simulation, "b", owners: ["a"])
+        try self.make(&simulation, "c", owners: ["b"])
+        simulation.change(CoreV1.ConfigMap.self, self.key("b")) { $0.metadata.finalizers = ["foregroundDeletion"] }
+        simulation.change(CoreV1.ConfigMap.self, self.key("c")) { $0.metadata.finalizers = ["test/slow"] }
+        simulation.delete(CoreV1.ConfigMap.resource, self.key("a"))
+        var actions: [Write.Action] = []
+        while simulation.step(inspect: { result, _ in actions += result.writes.map(\.action) }) {}
+        var propagations: [MetaV1.DeletionPropagation?] = []
+        for case .delete(_, self.key("b"), let options) in actions { propagations.append(options.propagation) }
+        #expect(propagations == [.foreground])
+    }
+
     @Test func orphansOutliveTheirOwner() throws {
         var simulation = Simulation([GarbageCollector()])
         try self.make(&simulation, "a")

@@ -44,7 +44,9 @@ package struct GarbageCollector: Controller {
         if change.new != nil {
             let isOfInterest = !metadata.ownerReferences.isEmpty || metadata.isDeleting
             let own = isOfInterest ? [GarbageKey(resource, ObjectKey(metadata))] : []
-            return own + self.released(by: change, world)
+            // Foreground deletion takes all dependents, and not only those that the owner waits for.
+            let doomed = Self.isInForegroundDeletion(metadata) ? self.graph.dependents(of: metadata.uid, world) : []
+            return own + doomed.map(\.key) + self.released(by: change, world)
         }
         // The object's dependents have lost an owner, and its owners may have been waiting for its deletion.
         var keys = self.graph.dependents(of: metadata.uid, world).map(\.key)
@@ -52,6 +54,16 @@ package struct GarbageCollector: Controller {
             if let owner = self.graph.key(of: reference, namespace: metadata.namespace, world) { keys.append(owner) }
         }
         return keys
+    }
+
+    private static func isInForegroundDeletion(_ metadata: MetaV1.ObjectMeta) -> Bool {
+        metadata.isDeleting && metadata.finalizers.contains(Self.foreground)
+    }
+
+    /// Returns the propagation that an object's finalizers ask for.
+    private static func propagation(of metadata: MetaV1.ObjectMeta) -> MetaV1.DeletionPropagation {
+        if metadata.finalizers.contains(Self.orphan) { return .orphan }
+        return metadata.finalizers.contains(Self.foreground) ? .foreground : .background
     }
 
     /// Returns the owners whose foreground deletion an object no longer blocks, although it still exists.
@@ -195,12 +207,10 @@ package struct GarbageCollector: Controller {
         guard !isWaitedFor || world.unlisted.isEmpty else { return [] }
         let dependents = self.graph.dependents(of: metadata.uid, world)
         guard isWaitedFor, !dependents.isEmpty else {
-            return checks + [Self.delete(node, metadata.finalizers.contains(Self.orphan) ? .orphan : .background)]
+            return checks + [Self.delete(node, Self.propagation(of: metadata))]
         }
         // Owners that wait for each other would wait forever, so an object that may close a cycle blocks no owner.
-        let mayCloseCircle = dependents.contains { dependent in
-            dependent.metadata.isDeleting && dependent.metadata.finalizers.contains(Self.foreground)
-        }
+        let mayCloseCircle = dependents.contains { Self.isInForegroundDeletion($0.metadata) }
         guard mayCloseCircle else { return checks + [Self.delete(node, .foreground)] }
         return checks + [Self.unblocked(node), Self.delete(node, .foreground, isPatched: true)]
     }
