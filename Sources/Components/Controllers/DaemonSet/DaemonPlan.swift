@@ -92,7 +92,9 @@ struct DaemonPlan {
     private var replacements: [Write] {
         let limit = self.set.spec.updateStrategy.rollingUpdate?.maxUnavailable
         let scaled = limit?.scaled(of: self.wanted.count, roundUp: true) ?? 1
-        var budget = max(1, scaled) - self.wanted.count { !self.isAvailable(on: $0) }
+        // A node that is losing its pod counts, too, until that is gone.
+        let nodes = Set(self.wanted).union(self.pods.keys)
+        var budget = max(1, scaled) - nodes.count { !self.isAvailable(on: $0) }
         var gone: [CoreV1.Pod] = []
         for node in self.wanted {
             guard let pod = self.current(on: node), !self.isUpdated(pod) else { continue }
