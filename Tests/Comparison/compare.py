@@ -18,13 +18,15 @@ sys.path.insert(0, str(HERE.parent / "Harness"))
 
 import allowed
 from controllers import Controllers
+from housekeeping import Housekeeping
 from names import Names
 from patches import Patches
 from pulls import Pulls
 from side import ROOT, parse_seeds, prepare_environment
 from webhooks import Webhooks
 
-SUBJECTS = {"controllers": Controllers, "dns": Names, "patches": Patches, "pulls": Pulls, "webhooks": Webhooks}
+SUBJECTS = {"controllers": Controllers, "dns": Names, "housekeeping": Housekeeping, "patches": Patches, "pulls": Pulls,
+            "webhooks": Webhooks}
 # Later differences of a seed mostly follow from its first ones.
 REPORTED_MAX = 6
 

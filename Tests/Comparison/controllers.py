@@ -8,16 +8,20 @@ from side import Subject, wait_for
 from workloads import NODES, STEPS, Workload
 
 GROUPS = {
-    **dict.fromkeys(["Pod", "Service", "Endpoints", "PersistentVolumeClaim"], "/api/v1"),
+    **dict.fromkeys(["Pod", "Service", "Endpoints", "PersistentVolumeClaim", "ConfigMap", "Secret", "ServiceAccount"], "/api/v1"),
+    **dict.fromkeys(["Namespace", "Node"], "/api/v1"),
     **dict.fromkeys(["Deployment", "ReplicaSet", "StatefulSet", "DaemonSet", "ControllerRevision"], "/apis/apps/v1"),
+    **dict.fromkeys(["ResourceClaim", "ResourceClaimTemplate"], "/apis/resource.k8s.io/v1"),
     "Job": "/apis/batch/v1", "PodDisruptionBudget": "/apis/policy/v1", "EndpointSlice": "/apis/discovery.k8s.io/v1",
+    "ClusterRole": "/apis/rbac.authorization.k8s.io/v1",
 }
+CLUSTER_KINDS = ["Namespace", "Node", "ClusterRole"]
+OBSERVED = ["Pod", "Endpoints", "EndpointSlice", "PersistentVolumeClaim", "PodDisruptionBudget", "Deployment", "ReplicaSet",
+            "StatefulSet", "DaemonSet", "ControllerRevision", "Job"]
 # No node ever sends a heartbeat.
 PATIENT = "--node-monitor-grace-period 10h --node-startup-grace-period 10h"
 # These are on in the release that Martlet follows.
 GATES = "--feature-gates DeploymentReplicaSetTerminatingReplicas=true"
-# This is longer than a Job waits after its second failure, which is the most that a seed has.
-QUIET_SECONDS = 22
 NOW = "2026-01-01T00:00:00Z"
 
 
@@ -96,6 +100,8 @@ class Controllers(Subject):
     """The seeds of a batch take their steps together, each in a namespace of its own."""
 
     batch_size = 100
+    # This is longer than a Job waits after its second failure, which is the most that a seed has.
+    quiet_seconds = 22
 
     @classmethod
     def input_of(cls, seed):
@@ -105,11 +111,12 @@ class Controllers(Subject):
     def start(self, programs):
         if not self.is_martlet:
             self.start_apiserver(programs, GATES)
-            self.run(f"start_controllers {PATIENT} {GATES} --kube-api-qps 1000 --kube-api-burst 1000")
+            self.run(f"start_controllers {PATIENT} {GATES} --kube-api-qps 1000 --kube-api-burst 1000 "
+                     "--service-account-private-key-file $D/key")
             return self.connect()
         self.run(f"""address=192.0.2.1 && . "$ROOT/Tests/Benchmarks/real-kubernetes.sh" && make_credentials && {{
             $M apiserver --data-dir $D/store --tls-cert-file $D/certificate --tls-private-key-file $D/key \\
-                --client-ca-file $D/certificate > $D/apiserver.log 2>&1 &
+                --client-ca-file $D/certificate --service-account-signing-key-file $D/key > $D/apiserver.log 2>&1 &
             }} && until_true kubectl get --raw /readyz && {{
             $M controller-manager --kubeconfig $KUBECONFIG --root-ca-file $D/certificate {PATIENT} > $D/controllers.log 2>&1 &
             }}""")
@@ -177,7 +184,7 @@ class Controllers(Subject):
         """Returns the answers of all seeds, and notes their pods."""
         found = collections.defaultdict(dict)
         self.pods = collections.defaultdict(list)
-        for kind in GROUPS.keys() - {"Service"}:
+        for kind in OBSERVED:
             lines = collections.defaultdict(list)
             for value in self.get(path_of(kind))["items"]:
                 if (namespace := value["metadata"]["namespace"]).startswith("seed-"):
@@ -198,7 +205,7 @@ class Controllers(Subject):
                 former, changed_at = seen, time.monotonic()
             elif self.is_martlet and all(self.is_right(seed, f"{title_of(seed)}: ", seen[seed]) for seed in inputs):
                 return seen
-            elif time.monotonic() - changed_at > QUIET_SECONDS:
+            elif time.monotonic() - changed_at > self.quiet_seconds:
                 return seen
 
     def answers(self, inputs):
