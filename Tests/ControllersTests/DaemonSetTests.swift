@@ -40,11 +40,13 @@ struct DaemonSetTests {
         return simulation
     }
 
+    private func target(of pod: CoreV1.Pod) -> String {
+        let affinity = pod.spec.affinity?.nodeAffinity?.requiredDuringSchedulingIgnoredDuringExecution
+        return affinity?.nodeSelectorTerms.first?.matchFields.first?.values.first ?? ""
+    }
+
     private func targets(_ simulation: Simulation) -> [String] {
-        simulation.world.list(CoreV1.Pod.self).map { pod in
-            let affinity = pod.spec.affinity?.nodeAffinity?.requiredDuringSchedulingIgnoredDuringExecution
-            return affinity?.nodeSelectorTerms.first?.matchFields.first?.values.first ?? ""
-        }.sorted()
+        simulation.world.list(CoreV1.Pod.self).map(self.target).sorted()
     }
 
     @Test func everyFittingNodeHasOnePod() throws {
@@ -147,6 +149,18 @@ struct DaemonSetTests {
         simulation.settle()
         #expect(simulation.world.list(CoreV1.Pod.self).count == podCount)
         #expect(simulation.world.get(AppsV1.DaemonSet.self, self.key)?.status.currentNumberScheduled == 2)
+    }
+
+    @Test func aBrokenPodOnATaintedNodeDoesNotHoldAnUpdateUp() throws {
+        var simulation = self.simulation()
+        simulation.change(CoreV1.Node.self, ObjectKey(name: "n1")) {
+            $0.spec.taints = self.node("n1", taint: "dedicated").spec.taints
+        }
+        let pod = try #require(simulation.world.list(CoreV1.Pod.self).first { self.target(of: $0) == "n1" })
+        simulation.change(CoreV1.Pod.self, ObjectKey(pod.metadata)) { $0.status.conditions = [] }
+        simulation.change(AppsV1.DaemonSet.self, self.key) { $0.spec.template.spec.containers[0].image = "agent:2" }
+        simulation.settle()
+        #expect(simulation.world.list(CoreV1.Pod.self).map(\.spec.containers[0].image) == ["agent:2"])
     }
 
     @Test func revisionsSayWhatChangedThem() throws {

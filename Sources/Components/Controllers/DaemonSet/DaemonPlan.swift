@@ -92,11 +92,11 @@ struct DaemonPlan {
     private var replacements: [Write] {
         let limit = self.set.spec.updateStrategy.rollingUpdate?.maxUnavailable
         let scaled = limit?.scaled(of: self.wanted.count, roundUp: true) ?? 1
-        // A node that is losing its pod counts, too, until that is gone.
-        let nodes = Set(self.wanted).union(self.pods.keys)
+        // A node that would get no new pod counts, too, until its old one is gone.
+        let nodes = self.wanted + Set(self.pods.keys).subtracting(self.wanted).sorted()
         var budget = max(1, scaled) - nodes.count { !self.isAvailable(on: $0) }
         var gone: [CoreV1.Pod] = []
-        for node in self.wanted {
+        for node in nodes {
             guard let pod = self.current(on: node), !self.isUpdated(pod) else { continue }
             if !self.isAvailable(on: node) {
                 gone.append(pod)
