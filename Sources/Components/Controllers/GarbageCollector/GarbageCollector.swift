@@ -101,6 +101,9 @@ package struct GarbageCollector: Controller {
         let namespace = node.metadata.namespace
         for reference in node.metadata.ownerReferences {
             if self.graph.resource(of: reference, world) == nil { result.requeue(at: now + Self.unknownPeriod) }
+            if !world.unlisted.isEmpty, case .waiting = self.graph.state(of: reference, namespace: namespace, world) {
+                result.requeue(at: now + world.listingPause)
+            }
             guard self.graph.isMisplaced(reference, namespace: namespace, world) else { continue }
             result.events.append(Self.misplacedOwner(reference, of: node, world))
         }
@@ -203,7 +206,7 @@ package struct GarbageCollector: Controller {
             guard !gone.isEmpty else { return [] }
             return checks + [Self.withoutOwners(node) { gone.contains($0.uid) }]
         }
-        // Its own dependents may not be known yet. The owner that waits for it comes back to it then.
+        // Its own dependents may not be known yet. `reconcile` comes back to it then.
         guard !isWaitedFor || world.unlisted.isEmpty else { return [] }
         let dependents = self.graph.dependents(of: metadata.uid, world)
         guard isWaitedFor, !dependents.isEmpty else {
