@@ -10,7 +10,7 @@ INTRODUCTION = """\
 
 See where the parts of Martlet that stand in for another program differ from it on purpose.
 
-[Differences](Differences.md) has those of the API, the controllers and the kubelet. In the repository, this page is made
+[Differences](Differences.md) has the others. In the repository, this page is made
 from `Tests/Comparison/differences.toml`, and a test fails on any other difference that it finds.
 """
 

@@ -1,8 +1,8 @@
 /// The hosts and ports of a Service that a name selects: all, one endpoint's (`db-0.db`), or one port's
 /// (`_sql._tcp.db`).
 struct HostMatch {
-    /// The most hosts, or pairs of a host and a port, that one answer draws on. No message holds half as many, and a
-    /// Service with millions must not hold up the queries for other names.
+    /// The most hosts, or pairs of a host and a port, that one answer draws on. No message holds half as many. Without
+    /// the limit, a query would cost the product of a Service's hosts and its ports.
     static let candidatesMax = 10_000
 
     let service: ZoneEntry
