@@ -10,6 +10,7 @@ import subprocess
 import tarfile
 import threading
 
+from generator import habits_of
 from side import Subject
 
 PORT = 5000
@@ -170,7 +171,7 @@ class Registry(http.server.BaseHTTPRequestHandler):
 class Pulls(Subject):
     @classmethod
     def input_of(cls, seed):
-        return [HABITS[seed]] if seed < len(HABITS) else random.Random(seed).sample(HABITS, 2)
+        return habits_of(seed, HABITS)
 
     def start(self, programs):
         if not self.is_martlet:

@@ -1,5 +1,5 @@
 """Objects with their histories, for `housekeeping.py`. A seed tells one story, about one or two small controllers."""
-import random
+from generator import Generator
 
 STEPS = 5
 HOLD = "example.com/hold"
@@ -27,11 +27,11 @@ def pod(name, metadata=None, **spec):
     return create("Pod", name, metadata, spec={"containers": [{"name": "c", "image": "v"}], **spec})
 
 
-class Story:
+class Story(Generator):
     """The requests that set a seed up, and those that follow one at a time. Each is [method, kind, name, body]."""
 
     def __init__(self, seed):
-        self.random = random.Random(seed)
+        super().__init__(seed)
         self.namespace = f"seed-{seed}"
         topics = [self.mirroring, self.garbage, self.aggregation, self.accounts, self.volumes, self.device_claims,
                   self.namespace_deletion, self.taints, self.mirroring, self.garbage]
@@ -39,9 +39,6 @@ class Story:
         self.topic = topic.__name__
         self.setup, changes = topic()
         self.steps = [self.random.choice(changes) for _ in range(STEPS)]
-
-    def maybe(self, chance=0.4, **fields):
-        return {key: self.random.choice(values) for key, values in fields.items() if self.random.random() < chance}
 
     def some(self, values, least=0):
         return self.random.sample(values, self.random.randint(least, len(values)))

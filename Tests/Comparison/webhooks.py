@@ -3,11 +3,11 @@ import base64
 import contextlib
 import gzip
 import json
-import random
 import socket
 import ssl
 import threading
 
+from generator import habits_of
 from side import Subject, wait_for
 
 PORT = 18443
@@ -71,7 +71,7 @@ def response_to(review, path, takes_gzip, habits):
 class Webhooks(Subject):
     @classmethod
     def input_of(cls, seed):
-        return [HABITS[seed]] if seed < len(HABITS) else random.Random(seed).sample(HABITS, 2)
+        return habits_of(seed, HABITS)
 
     def serve(self, connection):
         with contextlib.suppress(OSError, ValueError, IndexError), self.tls.wrap_socket(connection, server_side=True) as stream:

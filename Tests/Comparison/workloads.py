@@ -1,5 +1,5 @@
 """Workloads with their histories, for `controllers.py`. A seed has one workload, a Service and a budget."""
-import random
+from generator import Generator
 
 STEPS = 7
 # A pod that loses the first label leaves its workload, but stays with the Service and the budget.
@@ -13,11 +13,11 @@ def container(version):
     return {"name": "c", "image": f"v{version}", "ports": [{"name": "web", "containerPort": 8000 + version}]}
 
 
-class Workload:
+class Workload(Generator):
     """The objects of a seed, and the steps that follow their creation. A step is a word, or a patch of the workload."""
 
     def __init__(self, seed):
-        self.random = random.Random(seed)
+        super().__init__(seed)
         self.kind = ["Deployment", "StatefulSet", "DaemonSet", "Job", "Deployment", "ReplicaSet", "Job"][seed % 7]
         self.template = {"metadata": {"labels": OWNED | SERVING}, "spec": {"containers": [container(1)]}}
         spec, changes = getattr(self, self.kind.lower())()
@@ -27,9 +27,6 @@ class Workload:
         self.objects = [self.service(), self.budget(), workload]
         self.steps = ["ready-all"] + [self.random.choice(self.random.choice([changes, POD_STEPS])) for _ in range(STEPS - 2)]
         self.steps.append(self.random.choice(["ready-all", "ready-all", "Orphan", "Foreground", "Background"]))
-
-    def maybe(self, chance=0.4, **fields):
-        return {key: self.random.choice(values) for key, values in fields.items() if self.random.random() < chance}
 
     def scalings(self):
         return [{"replicas": count} for count in self.random.sample([0, 1, 2, 3, 5, 8], 2)]
