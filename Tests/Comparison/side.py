@@ -146,3 +146,28 @@ class Subject(Side):
         """Takes a batch of inputs by their seeds. Returns for each seed a dictionary of questions and answers, as texts
         without anything that differs between two runs of the same program."""
         raise NotImplementedError
+
+
+class NodeSubject(Subject):
+    """A subject that runs pods on the node `node`: Martlet's, or one of kube-apiserver, the kubelet and containerd.
+
+    There is no scheduler beside the kubelet, so `create_pod` names the node.
+    """
+
+    # This image has all of busybox's programs in /bin, and sleeps by default.
+    image = "martlet.local/actor:1"
+    # Further flags for the original.
+    kubelet_flags = ""
+    pods = "/api/v1/namespaces/default/pods"
+
+    def start(self, programs):
+        side = "martlet" if self.is_martlet else "kubernetes"
+        self.run(f"""side={side} peers='{programs}' subject_flags='{self.kubelet_flags}' &&
+            . "$ROOT/Tests/NodeComparison/node.sh" && start_plain_node""")
+        self.connect()
+        # No controller makes this account for the original.
+        self.request("POST", "/api/v1/namespaces/default/serviceaccounts", {"metadata": {"name": "default"}})
+
+    def create_pod(self, name, spec):
+        defaults = {"nodeName": "node", "automountServiceAccountToken": False, "terminationGracePeriodSeconds": 1}
+        return self.require("POST", self.pods, {"metadata": {"name": name}, "spec": {**defaults, **spec}})

@@ -6,10 +6,13 @@
 here=$ROOT/Tests/NodeComparison address=192.0.2.1 image=martlet.local/actor:1
 CONTROLLERS=garbagecollector,root-ca-cert-publisher,persistentvolume-binder,pvc-protection,pv-protection
 
+start_plain_node() {
+    make_actor && start_side_of_$side && until_true kubectl wait node/node --for condition=Ready --timeout 0
+}
+
 start_node() {
-    mount -t tmpfs -o mode=755 none /mnt && mkdir /mnt/share && make_actor || return
-    start_side_of_$side && start_registry &&
-        until_true kubectl wait node/node --for condition=Ready --timeout 0 &&
+    mount -t tmpfs -o mode=755 none /mnt && mkdir /mnt/share || return
+    start_plain_node && start_registry &&
         start_driver && until_true eval 'kubectl get csinode/node -o json | grep compare.martlet.io' &&
         until_true skopeo copy --dest-tls-verify=false docker-archive:$D/image/pulled.tar docker://127.0.0.1:5000/actor:1
 }
@@ -39,7 +42,7 @@ start_side_of_martlet() {
 start_side_of_kubernetes() {
     kubelet_root=$D/root
     kubelet_flags="--seccomp-default --pod-max-pids 4096 --cluster-dns 10.0.0.10 --cluster-domain cluster.local
-        --sync-frequency 4s --event-qps 0 --registry-qps 0 --kube-api-qps 500 --kube-api-burst 500"
+        --sync-frequency 4s --event-qps 0 --registry-qps 0 --kube-api-qps 500 --kube-api-burst 500 $subject_flags"
     start_kubernetes --allow-privileged --service-cluster-ip-range 10.0.0.0/24
     trap 'stop_kubernetes; remove_machine' EXIT
     start_controllers --kube-api-qps 500 --kube-api-burst 500 --controllers "$CONTROLLERS"
