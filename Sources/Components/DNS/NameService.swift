@@ -104,7 +104,8 @@ struct NameService: Sendable {
             reply.finish(.noError, to: query, isAuthoritative: true)
             return .answered
         }
-        let finding = self.answers.answer(query, domains: block.clusterDomains, into: &reply)
+        let domain = self.answers.domain(for: query.name, among: block.clusterDomains)
+        let finding = self.answers.answer(query, in: domain, into: &reply)
         switch finding {
         case .elsewhere:
             return self.answerFromCache(query, into: &reply, at: now)
@@ -119,7 +120,7 @@ struct NameService: Sendable {
                 reply.finish(.serverFailure, to: query)
                 return .answered
             }
-            self.answers.addAuthority(for: query, to: .authority, of: &reply)
+            self.answers.addAuthority(for: query, in: domain, to: .authority, of: &reply)
         }
         reply.finish(finding == .noSuchName ? .nameError : .noError, to: query, isAuthoritative: true)
         return .answered

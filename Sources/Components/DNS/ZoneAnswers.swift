@@ -30,32 +30,39 @@ struct ZoneAnswers: Sendable {
     var settings = Corefile.Kubernetes()
     /// The buffer in which names are looked up.
     private var key = ZoneEntry.Key()
-    /// The domain of the name that was looked up last, in which its answer names hosts.
-    private var domain: WireName
 
     init(_ zone: ClusterZone) {
         self.zone = zone
-        self.domain = zone.domain
     }
 
     private var seconds: UInt32 { self.settings.timeToLiveSeconds }
 
+    /// Returns the domain in which the answer for a name names hosts: the longest that holds the name, or else the first.
     /// - Parameter domains: those under which the zone is served besides its own.
-    mutating func answer(_ query: borrowing DNSQuery, domains: [WireName], into reply: inout DNSReply) -> Finding {
-        self.domain = self.longestDomain(of: query.name, among: domains)
-        guard let depth = query.name.depth(below: self.domain) else {
-            self.domain = domains.first ?? self.zone.domain
-            return self.answerReverse(query, into: &reply)
+    func domain(for name: WireName, among domains: [WireName]) -> WireName {
+        var longest = self.zone.domain
+        for domain in domains {
+            guard let depth = name.depth(below: domain), depth < name.depth(below: longest) ?? .max else { continue }
+            longest = domain
+        }
+        return name.depth(below: longest) == nil ? domains.first ?? longest : longest
+    }
+
+    /// - Parameter domain: the result of `domain(for:among:)`.
+    mutating func answer(_ query: borrowing DNSQuery, in domain: WireName, into reply: inout DNSReply) -> Finding {
+        guard let depth = query.name.depth(below: domain) else {
+            return self.answerReverse(query, in: domain, into: &reply)
         }
         reply.shufflesAddresses = true
-        guard depth > 0 else { return self.answerApex(query, into: &reply) }
+        guard depth > 0 else { return self.answerApex(query, in: domain, into: &reply) }
         let top = query.name.offset(ofLabel: depth - 1)
         if query.name.has(Labels.service, at: top) {
             guard depth > 1 else { return .exists }
             self.key.assign(query.name.bytes[query.name.offset(ofLabel: max(0, depth - 3))..<top])
             guard depth > 2 else { return self.zone.namespaces[self.key] == nil ? .noSuchName : .exists }
             guard let service = self.zone.services[self.key] else { return .noSuchName }
-            return depth > 5 ? .noSuchName : self.answer(query, of: service, depth: depth - 3, into: &reply)
+            guard depth <= 5 else { return .noSuchName }
+            return self.answer(query, of: service, in: domain, depth: depth - 3, into: &reply)
         }
         if query.name.has(Labels.pod, at: top), self.settings.answersForPods {
             guard depth > 2 else { return .exists }
@@ -69,9 +76,14 @@ struct ZoneAnswers: Sendable {
     }
 
     /// Adds the SOA record, which tells resolvers how long to cache a negative answer (RFC 2308 §3).
-    func addAuthority(for query: borrowing DNSQuery, to section: DNSReply.Section, of reply: inout DNSReply) {
-        guard query.name.depth(below: self.domain) != nil else { return }
-        let offset = query.name.bytes.count - self.domain.bytes.count
+    func addAuthority(
+        for query: borrowing DNSQuery,
+        in domain: WireName,
+        to section: DNSReply.Section,
+        of reply: inout DNSReply
+    ) {
+        guard query.name.depth(below: domain) != nil else { return }
+        let offset = query.name.bytes.count - domain.bytes.count
         let pointer = 0xC000 | UInt16(DNSQuery.nameOffset + offset)
         reply.add(.soa, to: section, owner: (query.name.bytes[..<0], offset), seconds: self.seconds) { data in
             data += Labels.server.bytes
@@ -83,20 +95,10 @@ struct ZoneAnswers: Sendable {
         }
     }
 
-    /// Returns the longest domain that holds a name, or else the zone's own.
-    private func longestDomain(of name: WireName, among domains: [WireName]) -> WireName {
-        var longest = self.zone.domain
-        for domain in domains {
-            guard let depth = name.depth(below: domain), depth < name.depth(below: longest) ?? .max else { continue }
-            longest = domain
-        }
-        return longest
-    }
-
-    private func answerApex(_ query: borrowing DNSQuery, into reply: inout DNSReply) -> Finding {
-        if query.type == .soa { self.addAuthority(for: query, to: .answer, of: &reply) }
+    private func answerApex(_ query: borrowing DNSQuery, in domain: WireName, into reply: inout DNSReply) -> Finding {
+        if query.type == .soa { self.addAuthority(for: query, in: domain, to: .answer, of: &reply) }
         if query.type == .ns {
-            reply.add(.ns, seconds: self.seconds) { $0 += Labels.server.bytes + self.domain.bytes + [0] }
+            reply.add(.ns, seconds: self.seconds) { $0 += Labels.server.bytes + domain.bytes + [0] }
         }
         return .exists
     }
@@ -105,6 +107,7 @@ struct ZoneAnswers: Sendable {
     private func answer(
         _ query: borrowing DNSQuery,
         of service: ZoneEntry,
+        in domain: WireName,
         depth: Int,
         into reply: inout DNSReply
     ) -> Finding {
@@ -118,26 +121,26 @@ struct ZoneAnswers: Sendable {
             exists = true
             reply.add(address: host.value, for: query.type, seconds: self.seconds)
         }
-        if query.type == .srv { self.addTargets(of: match, to: &reply) }
+        if query.type == .srv { self.addTargets(of: match, in: domain, to: &reply) }
         if exists { return .exists }
         let alias = depth == 0 ? slices?.lazy.compactMap(\.alias).first : nil
         return alias.map { .alias(WireName(bytes: Array($0))) } ?? .noSuchName
     }
 
     /// Adds the SRV records, and the addresses of their targets, which spares clients a query for each.
-    private func addTargets(of match: HostMatch, to reply: inout DNSReply) {
+    private func addTargets(of match: HostMatch, in domain: WireName, to reply: inout DNSReply) {
         let weight = max(1, 100 / max(1, match.targetCount))
         match.forEachTarget { host, port in
-            guard !reply.isFull, self.canName(host.name, in: match.service) else { return }
+            guard !reply.isFull, self.canName(host.name, of: match.service, in: domain) else { return }
             reply.add(.srv, seconds: self.seconds) { data in
                 // The priority is 0. A target is never compressed (RFC 2782).
                 data.append(number: UInt32(weight))
                 data += port.value
-                self.append(host.name, in: match.service, to: &data)
+                self.append(host.name, of: match.service, in: domain, to: &data)
             }
         }
         match.forEachTarget { host, _ in
-            guard !reply.isFull, self.canName(host.name, in: match.service) else { return }
+            guard !reply.isFull, self.canName(host.name, of: match.service, in: domain) else { return }
             let type = host.value.count == 4 ? DNSType.a : .aaaa
             reply.add(type, to: .additional, owner: (host.name, match.prefix.count), seconds: self.seconds) {
                 $0 += host.value
@@ -145,30 +148,31 @@ struct ZoneAnswers: Sendable {
         }
     }
 
-    private func answerReverse(_ query: borrowing DNSQuery, into reply: inout DNSReply) -> Finding {
+    private func answerReverse(_ query: borrowing DNSQuery, in domain: WireName, into reply: inout DNSReply) -> Finding
+    {
         guard query.type == .ptr, let address = UInt128(reverseName: query.name) else { return .elsewhere }
         let all = self.zone.owners(of: address)
         let owners = all.first(where: \.hasClusterIP).map { [$0] } ?? all
         for owner in owners where !reply.isFull {
             for host in owner.items(.host) where !reply.isFull && UInt128(mapping: host.value) == address {
-                guard self.canName(host.name, in: owner) else { continue }
-                reply.add(.ptr, seconds: self.seconds) { self.append(host.name, in: owner, to: &$0) }
+                guard self.canName(host.name, of: owner, in: domain) else { continue }
+                reply.add(.ptr, seconds: self.seconds) { self.append(host.name, of: owner, in: domain, to: &$0) }
             }
         }
         return owners.isEmpty ? .elsewhere : .exists
     }
 
     /// False if the host's full name would be too long, which can happen under a long cluster domain.
-    private func canName(_ host: ArraySlice<UInt8>, in part: ZoneEntry) -> Bool {
-        host.count + part.key.labels.count + Labels.service.bytes.count + self.domain.bytes.count
+    private func canName(_ host: ArraySlice<UInt8>, of part: ZoneEntry, in domain: WireName) -> Bool {
+        host.count + part.key.labels.count + Labels.service.bytes.count + domain.bytes.count
             < DNSName.sizeBytesMax
     }
 
-    private func append(_ host: ArraySlice<UInt8>, in part: ZoneEntry, to data: inout [UInt8]) {
+    private func append(_ host: ArraySlice<UInt8>, of part: ZoneEntry, in domain: WireName, to data: inout [UInt8]) {
         data += host
         data += part.key.labels
         data += Labels.service.bytes
-        data += self.domain.bytes
+        data += domain.bytes
         data.append(0)
     }
 }

@@ -9,19 +9,19 @@ package enum JSONFile {
     package static func decode<Value: Decodable>(_ type: Value.Type, from bytes: [UInt8], _ what: String) throws
         -> Value
     {
-        do {
-            return try JSONDecoder().decode(type, from: Data(bytes))
-        } catch {
-            throw RuntimeError(.corrupt, "\(what) is not valid", cause: error)
-        }
+        try Self.decoding(what) { try JSONDecoder().decode(type, from: Data(bytes)) }
     }
 
     /// Like `decode`, for a document that another program has written for Go's decoder, with keys in any case.
     package static func decodeForeign<Value: Decodable>(_ type: Value.Type, from bytes: [UInt8], _ what: String)
         throws -> Value
     {
+        try Self.decoding(what) { try JSONValueDecoder.decode(type, from: bytes) }
+    }
+
+    private static func decoding<Value>(_ what: String, _ decode: () throws -> Value) throws -> Value {
         do {
-            return try JSONValueDecoder.decode(type, from: bytes)
+            return try decode()
         } catch {
             throw RuntimeError(.corrupt, "\(what) is not valid", cause: error)
         }

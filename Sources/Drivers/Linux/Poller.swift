@@ -46,17 +46,15 @@ package struct Poller {
 
 extension Descriptor {
     /// True if a read would not block: there is data, or EOF.
-    package var isReadable: Bool {
-        var poller = Poller()
-        _ = poller.add(self, for: .reading)
-        return (try? poller.wait(milliseconds: 0)).map { $0 > 0 } ?? false
-    }
+    package var isReadable: Bool { self.isReady(for: .reading) }
 
     /// True if the other end is closed, as when a pipe has lost its last writer. There may still be data to read.
-    package var isHungUp: Bool {
+    package var isHungUp: Bool { self.isReady(for: []) }
+
+    /// A hang-up or an error counts whatever the interest is.
+    private func isReady(for interest: Poller.Readiness) -> Bool {
         var poller = Poller()
-        // A hang-up is reported even if no event is asked for.
-        _ = poller.add(self, for: [])
+        _ = poller.add(self, for: interest)
         return (try? poller.wait(milliseconds: 0)).map { $0 > 0 } ?? false
     }
 }

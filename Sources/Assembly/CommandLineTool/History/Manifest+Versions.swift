@@ -13,7 +13,7 @@ extension Manifest {
             "managedFields", "finalizers", "ownerReferences",
         ].map { "metadata." + $0 }
     private static let keptAnnotations = [
-        "deployment.kubernetes.io/revision", "deprecated.daemonset.template.generation", LocalCSIDriver.tenantKey,
+        "deployment.kubernetes.io/revision", AppsV1.DaemonSet.templateGenerationAnnotation, LocalCSIDriver.tenantKey,
     ]
 
     private static let fieldsShown = 3

@@ -93,7 +93,7 @@ struct DaemonPlan {
         let limit = self.set.spec.updateStrategy.rollingUpdate?.maxUnavailable
         let scaled = limit?.scaled(of: self.wanted.count, roundUp: true) ?? 1
         // A node that would get no new pod counts, too, until its old one is gone.
-        let nodes = self.wanted + Set(self.pods.keys).subtracting(self.wanted).sorted()
+        let nodes = self.wanted + self.unwanted
         var budget = max(1, scaled) - nodes.count { !self.isAvailable(on: $0) }
         var gone: [CoreV1.Pod] = []
         for node in nodes {
@@ -114,7 +114,7 @@ struct DaemonPlan {
         let current = self.wanted.compactMap { self.pods[$0]?.first }
         status.desiredNumberScheduled = Int32(self.wanted.count)
         status.currentNumberScheduled = Int32(current.count)
-        status.numberMisscheduled = Int32(Set(self.pods.keys).subtracting(self.wanted + [""]).count)
+        status.numberMisscheduled = Int32(self.unwanted.count)
         status.numberReady = Int32(current.count(where: \.isReady))
         status.numberAvailable = Int32(current.count(where: self.isAvailable))
         status.numberUnavailable = status.desiredNumberScheduled - status.numberAvailable
@@ -136,6 +136,9 @@ struct DaemonPlan {
         self.failed.map { $0.metadata.creationTimestamp.instant.happened(by: self.now) + delay }
             .filter { $0 > self.now }.min()
     }
+
+    /// The nodes that have a pod and would get no new one, in order.
+    private var unwanted: [String] { Set(self.pods.keys).subtracting(self.wanted + [""]).sorted() }
 
     /// The pods of a node that are not stopping, the oldest first.
     private func staying(on node: String) -> [CoreV1.Pod] {
@@ -163,7 +166,7 @@ struct DaemonPlan {
         )
         pod.metadata.labels[RevisionHistory.hashLabel] = self.hash
         pod.metadata.labels["pod-template-generation"] =
-            self.set.metadata.annotations["deprecated.daemonset.template.generation"]
+            self.set.metadata.annotations[AppsV1.DaemonSet.templateGenerationAnnotation]
         DaemonPlacement.bind(&pod, to: node)
         return .create(
             pod,

@@ -79,14 +79,14 @@ struct BackendSection: Hashable, Sendable {
             // copies the request's whole buffer, which would halve the throughput of a busy backend.
             return lines + [causes, "http-request disable-l7-retry unless { be_sess_rate lt 1000 } METH_GET"]
         }
-        var isRepeatable = "{ req.hdr_val(content-length) 1:65536 }"
+        var repeatableCondition = "{ req.hdr_val(content-length) 1:65536 }"
         if retry.isOnlyIdempotent == true {
-            let isUnsafe = "{ method POST PATCH LOCK }"
-            lines.append("http-request disable-l7-retry if \(isUnsafe)")
-            isRepeatable += " !\(isUnsafe)"
+            let unsafeCondition = "{ method POST PATCH LOCK }"
+            lines.append("http-request disable-l7-retry if \(unsafeCondition)")
+            repeatableCondition += " !\(unsafeCondition)"
         }
         // HAProxy can repeat only a request that it had whole, in one buffer, when it first passed it on.
-        if retry.attempts > 0 { lines.append("http-request wait-for-body time 60s if \(isRepeatable)") }
+        if retry.attempts > 0 { lines.append("http-request wait-for-body time 60s if \(repeatableCondition)") }
         return lines + ["retries \(retry.attempts)", causes + retry.statuses.map { " \($0)" }.joined()]
     }
 

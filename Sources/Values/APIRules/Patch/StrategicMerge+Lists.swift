@@ -62,8 +62,7 @@ extension StrategicMerge {
     static func checkTypes(of original: [JSONValue], _ patch: [JSONValue]) throws(StatusError) {
         guard let first = original.first ?? patch.first else { return }
         guard first.array == nil else { throw Patch.unprocessable }
-        let type = Self.goType(of: first)
-        guard !(original + patch).allSatisfy({ Self.goType(of: $0) == type }) else { return }
+        guard !(original + patch).allSatisfy({ $0.goTypeName == first.goTypeName }) else { return }
         let both = JSONValue.array([.array(original), .array(patch)])
         throw StatusError(.unset, "list element types are not identical: \(both.goText)")
     }

@@ -151,18 +151,7 @@ enum StrategicMerge {
 
     /// Returns the error for a value of the wrong type, which names the types as Go does.
     static func expected(_ type: String, received value: JSONValue) -> StatusError {
-        StatusError(.unset, "expected a \(type), but received a \(Self.goType(of: value))")
-    }
-
-    static func goType(of value: JSONValue) -> String {
-        switch value {
-        case .null: "nil"
-        case .bool: "bool"
-        case .integer: "int64"
-        case .double: "float64"
-        case .string: "string"
-        case .array: "[]interface {}"
-        case .object: "map[string]interface {}"
-        }
+        let received = value == .null ? "nil" : value.goTypeName
+        return StatusError(.unset, "expected a \(type), but received a \(received)")
     }
 }

@@ -2,7 +2,7 @@ internal import KubernetesAPI
 
 /// The generation of a DaemonSet's template, kept in an annotation for old clients.
 enum TemplateGeneration {
-    private static let annotation = "deprecated.daemonset.template.generation"
+    private static let annotation = AppsV1.DaemonSet.templateGenerationAnnotation
 
     static func of(_ metadata: MetaV1.ObjectMeta) -> Int64 {
         metadata.annotations[Self.annotation].flatMap { Int64($0) } ?? 1

@@ -46,8 +46,9 @@ extension ResourceService {
     /// Ends the watches of custom resources whose CRD has changed since they began, and forgets their lists.
     func endWatchesOfOldDefinitions() {
         let served = self.resources.resources
-        self.watchCaches.keep(served)
-        self.stored.listCache.keep(custom: Set(served.compactMap(\.custom)))
+        let kinds = Set(served.compactMap(\.custom))
+        self.watchCaches.keep(custom: kinds, served: Set(served.map(\.groupResource)))
+        self.stored.listCache.keep(custom: kinds)
     }
 
     private func watchOptions(_ call: ResourceCall) throws -> WatchQuery {

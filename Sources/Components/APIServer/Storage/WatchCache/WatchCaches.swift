@@ -72,17 +72,17 @@ final class WatchCaches: Sendable {
     ///
     /// After a change they end at once, and clients resume them under the new definition. A watch of a deleted CRD
     /// cannot be resumed, so it first delivers the deletions of the objects.
-    /// - Parameter served: all resources that are served now.
-    func keep(_ served: [ResourceDefinition]) {
-        let kinds = Set(served.compactMap(\.custom))
+    /// - Parameters:
+    ///   - kinds: the custom kinds that are served now.
+    ///   - served: all resources that are served now.
+    func keep(custom kinds: Set<CustomKind>, served: Set<GroupResource>) {
         let over = self.watchCaches.withLock { watchCaches in
             let over = watchCaches.filter { watchCache in watchCache.key.custom.map { !kinds.contains($0) } ?? false }
             for key in over.keys { watchCaches[key] = nil }
             return over.values
         }
         for watchCache in over {
-            let resource = watchCache.codec.definition.groupResource
-            if served.contains(where: { $0.groupResource == resource }) {
+            if served.contains(watchCache.codec.definition.groupResource) {
                 watchCache.end()
             } else {
                 self.starter.yield(.catchUpAndEnd(watchCache))
