@@ -42,7 +42,8 @@ final class ClaimManagerTests: Sendable {
     }
 
     /// A manager as after a start of the kubelet.
-    private func manager(withDriver: Bool = true) async throws -> ClaimManager {
+    /// - Parameter uid: that of the claims, instead of their names.
+    private func manager(withDriver: Bool = true, uid: String? = nil) async throws -> ClaimManager {
         let drivers = DRADrivers(clock: SystemWallClock(), logger: self.logger)
         let info = PluginRegistration.PluginInfo {
             $0.name = "d.io"
@@ -53,7 +54,7 @@ final class ClaimManagerTests: Sendable {
             ResourceV1.ResourceClaim {
                 $0.metadata.namespace = "ns"
                 $0.metadata.name = key.name
-                $0.metadata.uid = key.name
+                $0.metadata.uid = uid ?? key.name
                 $0.status.reservedFor = ["a", "b", "c"].map { ResourceClaims.consumer(Self.pod($0)) }
                 let result = ResourceV1.DeviceRequestAllocationResult {
                     $0.driver = "d.io"
@@ -126,6 +127,18 @@ final class ClaimManagerTests: Sendable {
             try await restarted.prepare(next)
             #expect(self.calls.withLock { $0 } == ["prepare shared", "unprepare shared", "prepare next"])
             #expect(try Files.names(in: "\(self.directory)/claims") == ["next"])
+        }
+    }
+
+    @Test func aClaimThatWasMadeAnewWaitsForTheOldOne() async throws {
+        try await self.withDriver {
+            try await self.manager(uid: "old").prepare(Self.pod("a"))
+            let manager = try await self.manager(uid: "new")
+            let error = await self.error { try await manager.prepare(Self.pod("b")) }
+            #expect(error.hasPrefix("old ResourceClaim with same name shared and different UID old still exists"))
+            try await manager.release { $0 == "a" }
+            try await manager.prepare(Self.pod("b"))
+            #expect(self.calls.withLock { $0 } == ["prepare old", "unprepare old", "prepare new"])
         }
     }
 

@@ -89,6 +89,13 @@ struct ClaimRecord: Sendable {
         }
     }
 
+    /// True if this is the record of a deleted claim whose name the other has taken.
+    func isPredecessor(of other: ClaimRecord) -> Bool {
+        let old = self.claim.metadata
+        let new = other.claim.metadata
+        return old.namespace == new.namespace && old.name == new.name && old.uid != new.uid
+    }
+
     /// True if this record must be unprepared before another: it is an earlier allocation of the same claim, or both
     /// have a device for themselves.
     func isInTheWay(of other: ClaimRecord) -> Bool {
