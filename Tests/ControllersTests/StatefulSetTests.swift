@@ -195,6 +195,26 @@ struct StatefulSetTests {
         #expect(self.claims(simulation) == left)
     }
 
+    @Test func anUnhealthySetKeepsTheClaimOfASurplusPodThatIsEvicted() {
+        var simulation = self.simulation(whenScaled: "Delete", whenDeleted: "Retain")
+        simulation.change(CoreV1.Pod.self, ObjectKey(namespace: "default", name: "db-0")) { $0.status.conditions = [] }
+        simulation.change(AppsV1.StatefulSet.self, self.key) { $0.spec.replicas = 1 }
+        simulation.settle()
+        simulation.remove(CoreV1.Pod.resource, ObjectKey(namespace: "default", name: "db-2"))
+        simulation.settle()
+        #expect(self.claims(simulation).count == 3)
+    }
+
+    @Test func theStatusOfADeletedSetFollowsItsPods() {
+        var simulation = self.simulation(self.set { $0.metadata.finalizers = ["example.org/busy"] })
+        simulation.run()
+        simulation.delete(AppsV1.StatefulSet.resource, self.key)
+        simulation.remove(CoreV1.Pod.resource, ObjectKey(namespace: "default", name: "db-1"))
+        simulation.settle()
+        #expect(self.names(simulation) == ["db-0", "db-2"])
+        #expect(simulation.world.get(AppsV1.StatefulSet.self, self.key)?.status.replicas == 2)
+    }
+
     @Test func claimsGoWithTheSet() {
         var simulation = self.simulation(whenScaled: "Retain", whenDeleted: "Delete")
         simulation.change(AppsV1.StatefulSet.self, self.key) { $0.spec.replicas = 1 }

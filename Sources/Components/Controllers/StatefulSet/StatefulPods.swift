@@ -43,6 +43,10 @@ struct StatefulPods {
 
     /// The next writes: one pod at a time, unless the set does not care about order.
     func step(_ claim: (ObjectKey) -> CoreV1.PersistentVolumeClaim?) -> [Write] {
+        self.retain(self.pods.keys.filter(self.wanted.contains).sorted(), claim) + self.scaleOrUpdate(claim)
+    }
+
+    private func scaleOrUpdate(_ claim: (ObjectKey) -> CoreV1.PersistentVolumeClaim?) -> [Write] {
         var writes: [Write] = []
         for number in self.wanted {
             guard writes.count < Self.burstMax else { return writes }
@@ -61,6 +65,8 @@ struct StatefulPods {
             if self.isOrdered, !self.isAvailable(pod) { return writes }
         }
         let condemned = self.pods.keys.filter { !self.wanted.contains($0) }.sorted(by: >)
+        // Only now do these PVCs get their pods as owners. An eviction must not delete data while the set is unhealthy.
+        writes += self.retain(condemned, claim)
         for number in condemned {
             guard let pod = self.pods[number] else { continue }
             if !pod.metadata.isDeleting, self.mayRemove(pod, ordinal: number) { writes.append(self.delete(pod)) }
@@ -121,14 +127,13 @@ struct StatefulPods {
         }
     }
 
-    /// Sets the owners of the pods' PVCs by the retention policy. The PVCs of surplus pods get theirs before the pods
-    /// are deleted.
-    func retain(_ claim: (ObjectKey) -> CoreV1.PersistentVolumeClaim?) -> [Write] {
+    /// Sets the owners of some pods' PVCs by the retention policy.
+    private func retain(_ ordinals: [Int], _ claim: (ObjectKey) -> CoreV1.PersistentVolumeClaim?) -> [Write] {
         let retention = ClaimRetention(self.set)
-        return self.pods.sorted { $0.key < $1.key }.flatMap { number, pod in
-            StatefulIdentity(self.set, number: number).claims.compactMap { claim(ObjectKey($0.metadata)) }.compactMap {
-                retention.update($0, of: pod, isWanted: self.wanted.contains(number))
-            }
+        return ordinals.flatMap { number -> [Write] in
+            guard let pod = self.pods[number] else { return [] }
+            let claims = StatefulIdentity(self.set, number: number).claims.compactMap { claim(ObjectKey($0.metadata)) }
+            return claims.compactMap { retention.update($0, of: pod, isWanted: self.wanted.contains(number)) }
         }
     }
 

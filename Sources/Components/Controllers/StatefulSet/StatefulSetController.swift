@@ -29,11 +29,11 @@ package struct StatefulSetController: Controller {
     }
 
     package func reconcile(_ key: ObjectKey, _ world: borrowing World, now: Instant) -> Reconciliation {
-        guard let set = world.get(AppsV1.StatefulSet.self, key), !set.metadata.isDeleting,
-            let selector = try? LabelSelector(set.spec.selector), !selector.isEverything
+        guard let set = world.get(AppsV1.StatefulSet.self, key), let selector = try? LabelSelector(set.spec.selector),
+            !selector.isEverything
         else { return Reconciliation() }
         // Only pods with a name of the set's are its own, whatever their labels say.
-        let claim = Claim<CoreV1.Pod>(by: set, selector: selector, canAdopt: true, world) { pod in
+        let claim = Claim<CoreV1.Pod>(by: set, selector: selector, canAdopt: !set.metadata.isDeleting, world) { pod in
             StatefulPods.ordinal(of: pod, in: set) != nil
         }
         let history = RevisionHistory(
@@ -44,6 +44,9 @@ package struct StatefulSetController: Controller {
             label: RevisionHistory.statefulHashLabel,
             world
         )
+        let pods = StatefulPods(set: set, history: history, pods: claim.owned, now: now)
+        // While the garbage collector deletes the set's pods, only its status follows them.
+        guard !set.metadata.isDeleting else { return Self.reporting(pods, of: set) }
         var result = Reconciliation(claim.writes + history.writes)
         guard result.writes.isEmpty else {
             // A collision can be detected only until the new revision exists, so it is recorded now.
@@ -54,18 +57,23 @@ package struct StatefulSetController: Controller {
             }
             return result
         }
-        let pods = StatefulPods(set: set, history: history, pods: claim.owned, now: now)
-        result.writes = pods.relabelings + pods.retain { world.get(CoreV1.PersistentVolumeClaim.self, $0) }
-        result.writes += pods.step { world.get(CoreV1.PersistentVolumeClaim.self, $0) }
-        var updated = set
-        updated.status = pods.status
-        if updated.status != set.status {
-            // The status is also written if a pod is rejected, as by a quota.
-            result.conclusion = { [updated] _ in .updateStatus(updated).tolerating(.notFound) }
-        } else if result.writes.isEmpty {
+        result = Self.reporting(pods, of: set)
+        result.writes = pods.relabelings + pods.step { world.get(CoreV1.PersistentVolumeClaim.self, $0) }
+        if result.conclusion == nil, result.writes.isEmpty {
             let pods = claim.owned.compactMap { $0.metadata.labels[RevisionHistory.hashLabel] }
             let hashes = (pods + [set.status.currentRevision]).map { String($0.dropFirst(set.metadata.name.count + 1)) }
             result.writes = history.cleanUp(limit: set.spec.revisionHistoryLimit, inUse: Set(hashes))
+        }
+        return result
+    }
+
+    /// Returns a result that keeps the status current, also if a pod is rejected, as by a quota.
+    private static func reporting(_ pods: StatefulPods, of set: AppsV1.StatefulSet) -> Reconciliation {
+        var result = Reconciliation()
+        var updated = set
+        updated.status = pods.status
+        if updated.status != set.status {
+            result.conclusion = { [updated] _ in .updateStatus(updated).tolerating(.notFound) }
         }
         if let moment = pods.nextAvailability { result.requeue(at: moment) }
         return result
