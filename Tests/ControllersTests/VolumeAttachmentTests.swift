@@ -21,22 +21,32 @@ struct VolumeAttachmentTests {
                 }
             )
         }
+        self.bind("pv", to: "claim", modes, &simulation)
+        return simulation
+    }
+
+    private func bind(
+        _ name: String,
+        to claimName: String,
+        _ modes: [CoreV1.PersistentVolumeAccessMode],
+        _ simulation: inout Simulation
+    ) {
         simulation.create(
             CoreV1.PersistentVolumeClaim {
                 $0.metadata.namespace = "default"
-                $0.metadata.name = "claim"
-                $0.metadata.uid = "uid-claim"
-                $0.spec.volumeName = "pv"
+                $0.metadata.name = claimName
+                $0.metadata.uid = "uid-\(claimName)"
+                $0.spec.volumeName = name
             }
         )
-        let claim = simulation.world.get(CoreV1.PersistentVolumeClaim.self, Self.key("claim"))
+        let claim = simulation.world.get(CoreV1.PersistentVolumeClaim.self, Self.key(claimName))
         simulation.create(
             CoreV1.PersistentVolume {
-                $0.metadata.name = "pv"
+                $0.metadata.name = name
                 $0.spec.accessModes = modes
                 $0.spec.claimRef = CoreV1.ObjectReference {
                     $0.namespace = "default"
-                    $0.name = "claim"
+                    $0.name = claimName
                     $0.uid = claim?.metadata.uid ?? ""
                 }
                 $0.spec.persistentVolumeSource.csi = CoreV1.CSIPersistentVolumeSource {
@@ -45,12 +55,11 @@ struct VolumeAttachmentTests {
                 }
             }
         )
-        return simulation
     }
 
     private static func key(_ name: String) -> ObjectKey { ObjectKey(namespace: "default", name: name) }
 
-    private func run(_ name: String, on node: String, _ simulation: inout Simulation) {
+    private func run(_ name: String, on node: String, claim: String = "claim", _ simulation: inout Simulation) {
         simulation.create(
             CoreV1.Pod {
                 $0.metadata.namespace = "default"
@@ -60,7 +69,7 @@ struct VolumeAttachmentTests {
                     CoreV1.Volume {
                         $0.name = "data"
                         $0.volumeSource.persistentVolumeClaim = CoreV1.PersistentVolumeClaimVolumeSource {
-                            $0.claimName = "claim"
+                            $0.claimName = claim
                         }
                     }
                 ]
@@ -82,6 +91,20 @@ struct VolumeAttachmentTests {
         self.run("one", on: "n1", &simulation)
         self.run("two", on: "n2", &simulation)
         #expect(self.nodes(simulation) == ["n1"])
+    }
+
+    @Test func twoVolumesOfOneDiskAreOnOneNodeAtATime() {
+        var simulation = self.simulation()
+        self.bind("alias", to: "other", ["ReadWriteOnce"], &simulation)
+        self.run("one", on: "n1", &simulation)
+        self.run("two", on: "n1", claim: "other", &simulation)
+        self.run("three", on: "n2", claim: "other", &simulation)
+        #expect(self.nodes(simulation) == ["n1"])
+        for (pod, node) in [("one", "n1"), ("two", "n2")] {
+            simulation.delete(CoreV1.Pod.resource, Self.key(pod))
+            simulation.settle()
+            #expect(self.nodes(simulation) == [node])
+        }
     }
 
     @Test func aVolumeFollowsItsPods() {

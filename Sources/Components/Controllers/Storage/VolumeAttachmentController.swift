@@ -27,6 +27,10 @@ package struct VolumeAttachmentController: Controller {
         let source = StorageV1.VolumeAttachment(underlying: message).spec.source
         return [source.persistentVolumeName].compactMap { $0 }
     }
+    private static let byDisk = ObjectIndex("disk") { message in
+        guard message.schema == CoreV1.PersistentVolume.schema else { return [] }
+        return [VolumeAttachmentController.disk(of: CoreV1.PersistentVolume(underlying: message))].compactMap { $0 }
+    }
 
     /// The parts of a Node that decide whether its volumes may be detached.
     private struct Hold: Equatable {
@@ -47,7 +51,7 @@ package struct VolumeAttachmentController: Controller {
 
     package var watches: [Watch<ObjectKey>] {
         [
-            .objects(CoreV1.PersistentVolume.self),
+            .objects(CoreV1.PersistentVolume.self, indexes: [Self.byDisk]),
             Watch(StorageV1.CSIDriver.resource) { change, world in
                 let own = world.list(StorageV1.VolumeAttachment.self).filter {
                     $0.spec.attacher == change.metadata.name
@@ -72,8 +76,11 @@ package struct VolumeAttachmentController: Controller {
                     return volume.isEmpty ? nil : ObjectKey(name: volume)
                 }
             },
-            Watch(StorageV1.VolumeAttachment.resource, indexes: [Self.byVolume, Self.byNode]) { change, _ in
-                Self.volumes(of: [change.old, change.new].compactMap { $0 }.map(StorageV1.VolumeAttachment.init))
+            Watch(StorageV1.VolumeAttachment.resource, indexes: [Self.byVolume, Self.byNode]) { change, world in
+                let attachments = [change.old, change.new].compactMap { $0 }.map(StorageV1.VolumeAttachment.init)
+                let keys = Self.volumes(of: attachments)
+                let volumes = keys.compactMap { world.get(CoreV1.PersistentVolume.self, $0) }
+                return keys + volumes.flatMap { Self.aliases(of: $0, world) }.map { ObjectKey($0.metadata) }
             },
         ]
     }
@@ -83,39 +90,61 @@ package struct VolumeAttachmentController: Controller {
     }
 
     package func reconcile(_ key: ObjectKey, _ world: borrowing World, now: Instant) -> Reconciliation {
-        // Attachments that somebody else created are left alone.
-        let present = world.list(StorageV1.VolumeAttachment.self, by: Self.byVolume, key.name)
-            .filter { Self.isNamedByController($0.metadata) }
-        let standing = present.filter { !$0.metadata.isDeleting }.sorted { $0.metadata.name < $1.metadata.name }
         var result = Reconciliation()
         guard let volume = world.get(CoreV1.PersistentVolume.self, key), let source = Self.attacher(of: volume, world)
         else {
-            for attachment in standing { Self.detach(attachment, world, now: now, into: &result) }
+            for attachment in Self.attachments(of: [key.name], world) where !attachment.metadata.isDeleting {
+                Self.detach(attachment, world, now: now, into: &result)
+            }
             return result
         }
-        let pods = Dictionary(grouping: Self.users(of: volume, world), by: \.spec.nodeName)
+        let volumes = [volume] + Self.aliases(of: volume, world)
+        let present = Self.attachments(of: volumes.map(\.metadata.name), world)
+        let standing = present.filter { !$0.metadata.isDeleting }
+        let pods = Dictionary(grouping: volumes.flatMap { Self.users(of: $0, world) }, by: \.spec.nodeName)
+        let ownPods = Dictionary(grouping: Self.users(of: volume, world), by: \.spec.nodeName)
         for attachment in standing {
-            guard let users = pods[attachment.spec.nodeName] else {
+            guard pods[attachment.spec.nodeName] != nil else {
                 Self.detach(attachment, world, now: now, into: &result)
                 continue
             }
             guard !attachment.status.attached, let error = attachment.status.attachError else { continue }
             let message = "AttachVolume.Attach failed for volume \"\(key.name)\" : \(error.message)"
-            result.events += Self.failures(of: users, message)
+            result.events += Self.failures(of: ownPods[attachment.spec.nodeName] ?? [], message)
         }
         var attached = Set(present.map(\.spec.nodeName))
         let isShared = volume.spec.accessModes.contains { $0 == .readWriteMany || $0 == .readOnlyMany }
-        for node in Set(pods.keys).subtracting(attached).sorted() {
+        for node in Set(ownPods.keys).subtracting(attached).sorted() {
             // A volume that only one node may have goes to the next node once it is detached.
             guard isShared || attached.isEmpty else {
                 let message = Self.multiAttachMessage(key.name, holders: attached.flatMap { pods[$0] ?? [] })
-                result.events += Self.failures(of: pods[node] ?? [], message)
+                result.events += Self.failures(of: ownPods[node] ?? [], message)
                 continue
             }
             result.writes.append(.create(Self.attachment(of: volume, source, to: node)).tolerating(.alreadyExists))
             attached.insert(node)
         }
         return result
+    }
+
+    /// The driver and the handle of a CSI volume, as one name.
+    private static func disk(of volume: CoreV1.PersistentVolume) -> String? {
+        volume.spec.persistentVolumeSource.csi.map { HashName.volumeInUse(handle: $0.volumeHandle, driver: $0.driver) }
+    }
+
+    /// The other PersistentVolumes of a volume's disk. They all share its attachments, and its limit of one node.
+    private static func aliases(of volume: CoreV1.PersistentVolume, _ world: borrowing World) -> [CoreV1
+        .PersistentVolume]
+    {
+        guard let disk = Self.disk(of: volume) else { return [] }
+        let all = world.list(CoreV1.PersistentVolume.self, by: Self.byDisk, disk)
+        return all.filter { $0.metadata.name != volume.metadata.name }
+    }
+
+    /// The attachments of some volumes, by name. Those that somebody else created are left alone.
+    private static func attachments(of volumes: [String], _ world: borrowing World) -> [StorageV1.VolumeAttachment] {
+        let all = volumes.flatMap { world.list(StorageV1.VolumeAttachment.self, by: Self.byVolume, $0) }
+        return all.filter { Self.isNamedByController($0.metadata) }.sorted { $0.metadata.name < $1.metadata.name }
     }
 
     /// Deletes an attachment that no pod needs, once its node has unmounted the volume or is given up.
