@@ -2,9 +2,10 @@ import ControllerRuntime
 import Controllers
 import Core
 import KubernetesAPI
-import KubernetesClient
 import Testing
 import Wire
+
+@testable import KubernetesClient
 
 struct GarbageCollectorTests {
     private func map(_ name: String, owners: [CoreV1.ConfigMap] = []) -> CoreV1.ConfigMap {
@@ -127,6 +128,24 @@ struct GarbageCollectorTests {
         }
         simulation.settle()
         simulation.delete(CoreV1.ConfigMap.resource, self.key("a"), finalizer: "foregroundDeletion")
+        simulation.settle()
+        #expect(self.names(simulation) == ["a", "slow"])
+    }
+
+    @Test func aDependentThatWasPassedOverGoesOnceAllKindsAreListed() throws {
+        var simulation = Simulation([GarbageCollector()])
+        try self.make(&simulation, "a")
+        for name in ["slow", "free"] { try self.make(&simulation, name, owners: ["a"]) }
+        simulation.change(CoreV1.ConfigMap.self, self.key("slow")) { $0.metadata.finalizers = ["test/slow"] }
+        simulation.change(CoreV1.ConfigMap.self, self.key("free")) {
+            $0.metadata.ownerReferences[0].blockOwnerDeletion = false
+        }
+        simulation.world.unlisted = [CoreV1.Secret.resource]
+        simulation.delete(CoreV1.ConfigMap.resource, self.key("a"), finalizer: "foregroundDeletion")
+        simulation.settle()
+        #expect(self.names(simulation) == ["a", "free", "slow"])
+        simulation.world.unlisted = []
+        simulation.advance(by: .seconds(30))
         simulation.settle()
         #expect(self.names(simulation) == ["a", "slow"])
     }
