@@ -1,6 +1,7 @@
 #!/bin/bash
 # `make conformance`: runs Kubernetes' conformance suite on a new cluster of three nodes on this machine, prints the
 # counts, and removes the cluster. The nodes use the machine's network, from which they pull the suite's images.
+# It fails on any failed test that expected-failures.txt does not name.
 # Usage: conformance.sh MARTLET E2E, where ginkgo and kubectl of the same release are beside E2E or on the PATH.
 #   FOCUS   a regular expression that selects other tests than those of conformance
 #   SKIP    a regular expression for the tests to leave out
@@ -37,13 +38,15 @@ for node in "$directory"/data/nodes/*; do
     "$martlet" node exec "${node##*/}" --data-dir "$directory/data" -- mount --rbind "$node/kubelet" /var/lib/kubelet
 done
 echo "The suite's output goes to $logs/e2e.log."
-status=0
 ginkgo --procs "${JOBS:-8}" --timeout 6h --no-color --silence-skips --focus "${FOCUS:-\[Conformance\]}" \
     ${SKIP:+--skip "$SKIP"} --output-dir "$logs" --json-report report.json "$e2e" -- \
-    --kubeconfig "$KUBECONFIG" --provider skeleton --disable-log-dump > "$logs/e2e.log" 2>&1 || status=$?
+    --kubeconfig "$KUBECONFIG" --provider skeleton --disable-log-dump > "$logs/e2e.log" 2>&1 || true
 [ -e "$logs/report.json" ] || { tail "$logs/e2e.log" >&2; exit 1; }
 
-jq -r -f "$(dirname "$0")/ginkgo-summary.jq" "$logs/report.json" | tee "$logs/summary"
+here=$(dirname "$0")
+jq -r --rawfile expected "$here/expected-failures.txt" -f "$here/ginkgo-summary.jq" "$logs/report.json" | tee "$logs/summary"
 # Every conformance test must run. Others skip themselves without a cloud provider or SSH, for example.
-[ -n "${FOCUS:-}" ] || grep -q ', 0 skipped$' "$logs/summary"
-[ $status = 0 ] && grep -q '^[1-9][0-9]* passed, 0 failed' "$logs/summary"
+[ -n "${FOCUS:-}" ] || grep -q ' 0 failed, 0 skipped$' "$logs/summary"
+# Ginkgo also fails a run that it has cut short, in which no test need have failed.
+jq -e '.[0].SpecialSuiteFailureReasons | length == 0' "$logs/report.json" > /dev/null || { tail "$logs/e2e.log" >&2; exit 1; }
+grep -q '^[1-9][0-9]* passed, 0 failed' "$logs/summary"
