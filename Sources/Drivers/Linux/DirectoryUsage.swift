@@ -56,6 +56,16 @@ package struct DirectoryUsage: Hashable, Sendable {
         return usage
     }
 
+    /// Measures a single file, or a directory without its contents. Blocks. A missing path has no usage.
+    package static func ofEntry(_ path: String) -> DirectoryUsage {
+        var usage = DirectoryUsage()
+        var status = stat()
+        guard lstat(path, &status) == 0 else { return usage }
+        usage.bytes = Int64(status.st_blocks) * 512
+        usage.inodes = 1
+        return usage
+    }
+
     private static func parent(of directory: Descriptor, inode: UInt64) -> Descriptor? {
         let parent = try? Descriptor(in: directory, name: "..", [.readOnly, .directory])
         return parent.flatMap { Files.identity(of: $0)?.inode == inode ? $0 : nil }

@@ -118,7 +118,7 @@ struct EvictionChoiceTests {
         limited.spec.containers = containers
         var usage = PodUsage(containers: [PodUsage.Container(name: "c", memoryBytes: 0, diskBytes: 2 << 20)])
         #expect(StorageLimits.excess(of: limited, usage) == nil)
-        usage.logBytes = 1
+        usage.fileBytes = 1
         #expect(
             StorageLimits.excess(of: limited, usage)
                 == "Pod ephemeral local storage usage exceeds the total limit of containers 2Mi. "
@@ -134,13 +134,15 @@ struct EvictionChoiceTests {
         }
         var pod = Self.pod("p")
         var usage = PodUsage()
-        usage.logBytes = 30 << 20
+        usage.fileBytes = 30 << 20
         pod.spec.containers = [container("10Mi")]
         pod.spec.initContainers = [container("200Mi")]
         #expect(StorageLimits.excess(of: pod, usage) == nil)
         pod.spec.initContainers = [container("19Mi", isSidecar: true)]
         #expect(StorageLimits.excess(of: pod, usage)?.hasSuffix("containers 29Mi. ") == true)
         pod.spec.containers = [container("0")]
+        #expect(StorageLimits.excess(of: pod, usage)?.hasSuffix("containers 19Mi. ") == true)
+        pod.spec.initContainers = []
         #expect(StorageLimits.excess(of: pod, usage) == nil)
     }
 

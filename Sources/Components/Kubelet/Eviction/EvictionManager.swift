@@ -146,19 +146,19 @@ struct EvictionManager: Sendable {
         )
         self.context.counters.evictions.add(to: [shortage.threshold.signal.rawValue])
         let grace = shortage.threshold.isHard ? Self.immediateGrace : soft
-        self.evict(victim, message, grace: grace)
+        self.evict(victim, message, grace: grace, isDisruption: true)
         return (uid, grace)
     }
 
     /// The grace period of an immediate eviction. It is one second, because zero would mean the pod's own.
     private static let immediateGrace = Duration.seconds(1)
 
-    private func evict(_ pod: CoreV1.Pod, _ message: String, grace: Duration) {
+    private func evict(_ pod: CoreV1.Pod, _ message: String, grace: Duration, isDisruption: Bool) {
         self.context.logger.info(
             "evicting a pod",
             metadata: [LogKey.pod: "\(pod.metadata.namespace)/\(pod.metadata.name)", "reason": "\(message)"]
         )
-        let end = PodEnd(reason: PodEnd.evicted, message: message, grace: grace, isDisruption: true)
+        let end = PodEnd(reason: PodEnd.evicted, message: message, grace: grace, isDisruption: isDisruption)
         self.pods.end(uid: pod.metadata.uid, end)
     }
 
@@ -181,7 +181,8 @@ struct EvictionManager: Sendable {
         for pod in limited {
             let used = usage[pod.metadata.uid] ?? PodUsage()
             guard let message = StorageLimits.excess(of: pod, used) else { continue }
-            self.evict(pod, message, grace: Self.immediateGrace)
+            // The fault is the pod's own, so a Job that ignores disruptions must not retry it for ever.
+            self.evict(pod, message, grace: Self.immediateGrace, isDisruption: false)
             uids.append(pod.metadata.uid)
         }
         return uids

@@ -4,22 +4,21 @@ struct PodUsage: Hashable, Sendable {
     struct Container: Hashable, Sendable {
         var name: String
         var memoryBytes: Int64
-        /// The size of the container's writable layer.
+        /// The size of the container's writable layer, and of its logs if files were measured.
         var diskBytes: Int64
     }
 
     var containers: [Container] = []
     /// The sizes of the pod's disk-backed emptyDir volumes, by name.
     var emptyDirBytes: [String: Int64] = [:]
-    var logBytes: Int64 = 0
-    /// The size of the hosts file and the termination messages, which containers can write to.
+    /// The size of the hosts file, the termination messages and the ConfigMap volumes.
     var fileBytes: Int64 = 0
     var inodes: Int64 = 0
     var processes: Int64 = 0
 
     var memoryBytes: Int64 { self.containers.reduce(0) { $0 + $1.memoryBytes } }
     var diskBytes: Int64 {
-        let shared = self.emptyDirBytes.values.reduce(self.logBytes + self.fileBytes, +)
+        let shared = self.emptyDirBytes.values.reduce(self.fileBytes, +)
         return self.containers.reduce(shared) { $0 + $1.diskBytes }
     }
 }

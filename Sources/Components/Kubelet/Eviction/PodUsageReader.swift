@@ -38,16 +38,18 @@ struct PodUsageReader: Sendable {
         return result
     }
 
-    /// Measures a pod's emptyDir volumes on the disk, its logs, and the files that its containers can write to.
+    /// Measures the logs of a pod's running containers, its volumes on the disk, and the files that it can write to.
     private func addFiles(of pod: CoreV1.Pod, to usage: inout PodUsage) async {
         let paths = PodPaths(self.context.configuration, pod.metadata)
-        let logs = await Self.measure(paths.logs)
-        usage.logBytes = logs.bytes
-        usage.inodes += logs.inodes
+        for index in usage.containers.indices {
+            let logs = await Self.measure(paths.logs + "/" + usage.containers[index].name)
+            usage.containers[index].diskBytes += logs.bytes
+            usage.inodes += logs.inodes
+        }
         let hostsFile = paths.hostsFile
-        let hostsBytes = (try? await FileThreads.run { try FileStatus(hostsFile).size }) ?? 0
-        // A container chooses the length of a sparse file, so it is capped to keep the sums from overflowing.
-        usage.fileBytes = await Self.measure(paths.root + "/containers").bytes + min(hostsBytes, 1 << 50)
+        usage.fileBytes = (try? await FileThreads.run { DirectoryUsage.ofEntry(hostsFile).bytes }) ?? 0
+        usage.fileBytes += await Self.measure(paths.root + "/containers").bytes
+        usage.fileBytes += await Self.measure(paths.volumes(of: "configmap")).bytes
         for volume in pod.spec.volumes where volume.volumeSource.emptyDir.map({ $0.medium != .memory }) ?? false {
             let files = await Self.measure(paths.volume(volume.name, plugin: "empty-dir"))
             usage.emptyDirBytes[volume.name] = files.bytes

@@ -7,7 +7,7 @@ enum StorageLimits {
     /// True if the pod has storage limits, so its usage must be measured.
     static func areSet(in spec: CoreV1.PodSpec) -> Bool {
         spec.volumes.contains { self.limitedEmptyDir($0) != nil }
-            || spec.containers.contains { Self.limit(of: $0) != nil }
+            || (spec.initContainers + spec.containers).contains { Self.limit(of: $0) != nil }
     }
 
     /// The size that an emptyDir volume on the disk may have.
@@ -17,10 +17,8 @@ enum StorageLimits {
         return limit
     }
 
-    /// A limit of zero is none.
     private static func limit(of container: CoreV1.Container) -> Quantity? {
-        guard let limit = container.resources.limits[Self.resource]?.amount, limit > .zero else { return nil }
-        return limit
+        container.resources.limit(of: Self.resource)
     }
 
     /// The eviction message if a pod exceeds a storage limit; nil while it does not.
@@ -31,9 +29,9 @@ enum StorageLimits {
             }
             if Quantity(used) > limit { return EvictionMessage.emptyDir(volume.name, limit: limit) }
         }
-        // The whole pod is limited only if each app container is. Init containers and sidecars add to the limit.
-        if pod.spec.containers.allSatisfy({ Self.limit(of: $0) != nil }),
-            let total = PodResources.limits(of: pod.spec)[Self.resource], Quantity(usage.diskBytes) > total
+        // As in Kubernetes, the sum of the limits binds the whole pod even if some of its containers have none.
+        if let total = PodResources.limits(of: pod.spec)[Self.resource], total > .zero,
+            Quantity(usage.diskBytes) > total
         {
             return EvictionMessage.podStorage(limit: total)
         }

@@ -55,7 +55,9 @@ struct PodStats {
         result["io"] = self.fields.io(psi: StatsFields.psi(usage.io.psi))
         let named = [usage.network.defaultInterface].filter { !$0.name.isEmpty } + usage.network.interfaces
         result["network"] = self.fields.network(named.map(NetworkCounters.init))
-        result["volume"] = .array(await self.volumes(&used))
+        let volumes = await self.volumes(&used)
+        result["volume"] = volumes.isEmpty ? nil : .array(volumes)
+        used.add(await self.provider.usage(ofEntry: self.paths.hostsFile, self.pod))
         result["ephemeral-storage"] = .object(self.fields.files(used, on: system))
         result["process_stats"] = ["process_count": StatsFields.number(usage.process.processCount.value)]
         return .object(result)
@@ -83,8 +85,8 @@ struct PodStats {
         )
     }
 
-    /// Returns the stats of the pod's volumes, except hostPath ones and those that do not answer. Disk-backed emptyDir
-    /// usage is added to `used`.
+    /// Returns the stats of the pod's volumes, except hostPath ones and those that do not answer. The usage of
+    /// ConfigMap volumes and disk-backed emptyDirs is added to `used`.
     private func volumes(_ used: inout DirectoryUsage) async -> [JSONValue] {
         var volumes: [JSONValue] = []
         for volume in self.pod.spec.volumes {
@@ -99,8 +101,9 @@ struct PodStats {
             } else if source.nfs != nil || source.iscsi != nil {
                 fields = self.fields.files(own)
             } else {
-                guard let files = await self.provider.usage(ofDirectory: place, self.pod) else { continue }
-                if source.emptyDir?.medium.isEmpty ?? false { used.add(files) }
+                guard var files = await self.provider.usage(ofDirectory: place, self.pod) else { continue }
+                files.add(await self.provider.usage(ofEntry: place, self.pod))
+                if source.configMap != nil || source.emptyDir?.medium.isEmpty == true { used.add(files) }
                 fields = self.fields.files(files, on: own)
             }
             fields["name"] = .string(volume.name)

@@ -31,6 +31,11 @@ struct StatsProvider: Sendable {
         await self.measuring(pod) { try? await FileThreads.run { DirectoryUsage.of(path) } }
     }
 
+    /// The usage of one of a pod's files, or of a directory without its contents; none if it does not answer.
+    func usage(ofEntry path: String, _ pod: CoreV1.Pod) async -> DirectoryUsage {
+        await self.measuring(pod) { try? await FileThreads.run { DirectoryUsage.ofEntry(path) } } ?? DirectoryUsage()
+    }
+
     private func measuring<Value>(_ pod: CoreV1.Pod, _ body: () async -> Value?) async -> Value? {
         await BlockingWork.attempt("measure volumes", for: BlockingWork.Pod(pod), timeout: Self.timeout) {
             await body()
