@@ -49,7 +49,7 @@ extension HTTPRequestHead {
 
     private static func path(ofTarget target: String) -> String {
         guard !target.hasPrefix("/") else { return target }
-        for scheme in ["http://", "https://"] where target.hasPrefix(scheme) {
+        for scheme in ["http://", "https://"] where target.lowercasedASCII().hasPrefix(scheme) {
             let rest = target.dropFirst(scheme.count)
             return rest.firstIndex(of: "/").map { String(rest[$0...]) } ?? "/"
         }

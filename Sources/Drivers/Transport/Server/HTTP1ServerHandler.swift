@@ -227,7 +227,8 @@ final class HTTP1ServerHandler: ChannelDuplexHandler, ExchangeMailbox.Consumer {
             // The decoder parses nothing after a request that asks for an upgrade.
             keepsAlive: head.isKeepAlive && upgrade == nil && head.method != .CONNECT
         )
-        if head.headers.first(name: "expect")?.lowercased() == "100-continue" {
+        // A client of HTTP/1.0 would take the status 100 for the response (RFC 9110 §10.1.1).
+        if head.version != .http1_0, head.headers.first(name: "expect")?.lowercased() == "100-continue" {
             let proceed = NIOHTTP1.HTTPResponseHead(version: head.version, status: .continue)
             context.writeAndFlush(self.wrapOutboundOut(.head(proceed)), promise: nil)
         }
@@ -325,7 +326,10 @@ final class HTTP1ServerHandler: ChannelDuplexHandler, ExchangeMailbox.Consumer {
             self.current?.isAnswered = true
             // An answer that is complete before its request ends the connection (`isLast`): the client must know.
             let isEarly = rest != nil && !current.isRequestOver
-            if self.isDraining || !current.keepsAlive || isEarly {
+            // HTTP/1.0 has no chunks, so only the close can end a body of unknown length.
+            let isUnframed =
+                current.version == .http1_0 && rest == nil && !answer.headers.contains(name: "content-length")
+            if self.isDraining || !current.keepsAlive || isEarly || isUnframed {
                 self.current?.keepsAlive = false
                 answer.headers.replaceOrAdd(name: "Connection", value: "close")
             } else if current.version == .http1_0 {

@@ -50,7 +50,7 @@ enum ContentCoding {
     }
 
     private static func accepts(_ headers: HTTPHeaders) -> Bool {
-        headers.all("accept-encoding").joined(separator: ",").split(separator: ",").contains { item in
+        (headers.first("accept-encoding") ?? "").split(separator: ",").contains { item in
             let parts = item.split(separator: ";").map { $0.filter { $0 != " " } }
             return parts.first == "gzip" && !parts.dropFirst().contains { $0 == "q=0" || $0 == "q=0.0" }
         }

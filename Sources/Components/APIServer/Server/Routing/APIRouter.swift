@@ -168,6 +168,7 @@ final class APIRouter: Sendable {
         }
         if let response = try await self.history.respond(request) { return response }
         if let response = await self.aggregated?.respond(request) { return response }
+        guard !request.info.hasEmptySegment else { return try Self.missing(request.info) }
         if request.info.isResourceRequest {
             let info = request.info
             let name = GroupVersionResource(group: info.group, version: info.version, resource: info.resource)
@@ -196,7 +197,7 @@ final class APIRouter: Sendable {
 
     /// Answers an unknown path with 404: as a `Status` below Kubernetes' built-in groups, and as plain text elsewhere.
     private static func missing(_ info: RequestInfo) throws -> ServerResponse {
-        let segments = info.path.split(separator: "/")
+        let segments = info.path.split(separator: "/", omittingEmptySubsequences: false).dropFirst()
         let group = segments.dropFirst().first.map(String.init)
         let isOwn = segments.first == "apis" && ResourceRegistry.builtIn.groups.contains { $0.group == group }
         guard segments.first != "api", !isOwn else { throw StatusError.unknownPath }
