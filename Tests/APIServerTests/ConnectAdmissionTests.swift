@@ -126,7 +126,9 @@ struct ConnectAdmissionTests {
                 let forward = "/api/v1/namespaces/default/pods/p/portforward?ports=80&ports=x"
                 let broken = try await Self.upgraded(server, forward)
                 #expect(broken.status == 400)
-                #expect(broken["message"] == #"strconv.ParseInt: parsing "x": invalid syntax"#)
+                #expect(
+                    broken["message"] == #"cannot convert to []int32: strconv.ParseUint: parsing "x": invalid syntax"#
+                )
             }
         }
     }

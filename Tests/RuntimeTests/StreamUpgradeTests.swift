@@ -12,6 +12,6 @@ struct StreamUpgradeTests {
         ] as [([String], Int, String?)]
     )
     func channelsAreAgreedOn(offered: [String], version: Int, chosen: String?) {
-        #expect(StreamUpgrade.channels(offered, since: version)?.name == chosen)
+        #expect(StreamUpgrade.channels(offered, of: version...4)?.name == chosen)
     }
 }

@@ -119,6 +119,9 @@ import Wire
         let message = "executable file `\(command)` not found in $PATH: No such file or directory"
         #expect(OCIRuntime.inRuncsWords(message) == "unable to start container process: " + expected)
         #expect(OCIRuntime.inRuncsWords("open executable: Permission denied").hasSuffix("file: permission denied"))
+        // This one is of crun 1.21.
+        let refusal = "the path `\(command)` exists but it is not executable: Operation not permitted"
+        #expect(OCIRuntime.inRuncsWords(refusal).hasSuffix("exec: \"\(command)\": permission denied"))
         #expect(OCIRuntime.inRuncsWords("open `\(command)`: Is a directory") == "open `\(command)`: Is a directory")
     }
 

@@ -99,10 +99,16 @@ struct OCIRuntime: Equatable {
             return "unable to start container process: exec: the command is not an executable file: permission denied"
         }
         let parts = message.utf8.split(separator: UInt8(ascii: "`"))
-        guard parts.count == 3, parts[0].elementsEqual("executable file ".utf8),
-            parts[2].starts(with: " not found".utf8)
-        else { return message }
+        guard parts.count == 3 else { return message }
         let command = String(decoding: parts[1], as: UTF8.self)
+        if [" exists but it is not executable", " is not a regular file"].contains(where: {
+            parts[2].starts(with: $0.utf8)
+        }) {
+            return "unable to start container process: exec: \"\(command)\": permission denied"
+        }
+        guard parts[0].elementsEqual("executable file ".utf8), parts[2].starts(with: " not found".utf8) else {
+            return message
+        }
         let isPath = parts[1].contains(UInt8(ascii: "/"))
         let reason = isPath ? "stat \(command): no such file or directory" : "executable file not found in $PATH"
         return "unable to start container process: exec: \"\(command)\": \(reason)"

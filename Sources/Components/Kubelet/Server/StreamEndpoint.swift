@@ -113,7 +113,7 @@ struct StreamEndpoint {
         let labels = [KubernetesLabel.podUID: pod.metadata.uid]
         let sandboxes = try await self.context.cri.listPodSandboxes(labels: labels)
         guard let sandbox = sandboxes.filter({ $0.state == .sandboxReady }).max(by: { $0.createdAt < $1.createdAt })
-        else { throw OperationError("pod \(pod.metadata.name) has no running sandbox") }
+        else { throw OperationError("pod not found (\"\(pod.metadata.name)_\(pod.metadata.namespace)\")") }
         let ports = target.all("port").flatMap { $0.split(separator: ",") }.compactMap { Int32($0) }
         return try await self.context.cri.portForward(
             CRI.PortForwardRequest {

@@ -7,7 +7,7 @@ enum CommandOutcome: Hashable, Sendable {
 
     private struct Status: Encodable {
         struct Cause: Encodable {
-            var reason: String
+            var reason: String?
             var message: String
         }
         struct Details: Encodable { var causes: [Cause] }
@@ -44,7 +44,7 @@ enum CommandOutcome: Hashable, Sendable {
                 status: "Failure",
                 message: "Internal error occurred: \(text)",
                 reason: "InternalError",
-                details: Status.Details(causes: [Status.Cause(reason: "", message: text)]),
+                details: Status.Details(causes: [Status.Cause(message: text)]),
                 code: 500
             )
         }

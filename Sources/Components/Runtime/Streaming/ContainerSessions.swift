@@ -76,6 +76,9 @@ struct ContainerSessions: Sendable {
         )
         let description = try self.processDescription(request.cmd, in: record.id, terminal: request.tty)
         let files = "\(self.context.paths.sandbox(record.sandboxID))/\(process.id)"
+        var streams = streams
+        // A command would block on a terminal that nobody reads.
+        if request.tty, streams.output == nil { streams.output = { _ in } }
         var paths = AddedProcess.Streams(terminal: request.tty)
         if streams.input != nil { paths.input = files + ".in" }
         if streams.output != nil { paths.output = files + ".out" }
@@ -92,7 +95,7 @@ struct ContainerSessions: Sendable {
         do {
             try await process.create(description, paths)
             try await Self.start(process)
-            let inputs = Task {
+            let inputs = Task { [streams, paths] in
                 await Self.feed(process, through: paths.input, from: streams) { await process.closeInput() }
             }
             defer { inputs.cancel() }
@@ -271,38 +274,6 @@ extension ContainerSessions {
             else { return nil }
             self.pending.moveReaderIndex(forwardBy: Self.headBytes + Int(length))
             return (stream, output)
-        }
-    }
-}
-
-extension ContainerSessions {
-    /// A terminal's size as clients send it.
-    struct TerminalSize: Codable, Hashable, Sendable {
-        /// The size limit of one JSON document.
-        private static let bytesMax = 4096
-
-        var width: UInt16
-        var height: UInt16
-
-        private enum CodingKeys: String, CodingKey {
-            case width = "Width"
-            case height = "Height"
-        }
-
-        /// Calls `body` for each size that arrives, skipping malformed documents.
-        static func forEach(in pipe: BytePipe, _ body: @Sendable (TerminalSize) async -> Void) async {
-            var text: [UInt8] = []
-            while let bytes = await pipe.next() {
-                for byte in bytes.readableBytesView {
-                    text.append(byte)
-                    guard byte == UInt8(ascii: "}") else { continue }
-                    if let size = try? JSONFile.decodeForeign(TerminalSize.self, from: text, "terminal size") {
-                        await body(size)
-                    }
-                    text = []
-                }
-                if text.count > Self.bytesMax { text = [] }
-            }
         }
     }
 }

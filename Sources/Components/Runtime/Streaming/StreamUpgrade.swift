@@ -1,3 +1,4 @@
+internal import Core
 internal import Streams
 internal import Transport
 
@@ -9,25 +10,36 @@ enum StreamUpgrade {
     /// SPDY inside of WebSocket messages (KEP-4006).
     static let tunnelledPortForward = "SPDY/3.1+portforward.k8s.io"
     static let remoteCommandProtocols = [
-        "v5.channel.k8s.io", "v4.channel.k8s.io", "v3.channel.k8s.io", "v2.channel.k8s.io", "channel.k8s.io",
+        "v4.channel.k8s.io", "v3.channel.k8s.io", "v2.channel.k8s.io", "channel.k8s.io",
     ]
 
     static func isSPDY(_ headers: HTTPHeaders) -> Bool {
         headers.first("upgrade")?.lowercased() == "spdy/3.1"
     }
 
-    /// Returns the first channel protocol that a WebSocket client offers, of at least `version`. The unversioned
+    /// Returns the first channel protocol that a WebSocket client offers, of one of `versions`. The unversioned
     /// protocol, named "", is always accepted, and applies if the client offers none.
-    static func channels(_ offered: [String], since version: Int = 1) -> (name: String, ChannelProtocol)? {
+    static func channels(_ offered: [String], of versions: ClosedRange<Int> = 1...5) -> (name: String, ChannelProtocol)?
+    {
         for name in offered.isEmpty ? [""] : offered {
             guard let channels = ChannelProtocol(name: name) else { continue }
-            if name.isEmpty || channels.version >= version { return (name, channels) }
+            if name.isEmpty || versions.contains(channels.version) { return (name, channels) }
         }
         return nil
     }
 
+    /// Checks the ports of a port-forward over a channel protocol, which cannot name any later.
+    static func check(ports: [Int32]) throws(Refusal) {
+        if ports.isEmpty { throw Refusal(status: 400, message: "query parameter \"port\" is required") }
+        if let port = ports.first(where: { !(1...65_535).contains($0) }) {
+            throw Refusal(status: 400, message: "port \"\(port)\" must be \(port < 1 ? "> 0" : "< 65536")")
+        }
+    }
+
     /// The first subprotocol that is offered and served; clients that offer none get "".
-    static func choose(_ offered: [String], from served: [String]) throws(Refusal) -> String {
+    static func choose(_ headers: HTTPHeaders, from served: [String]) throws(Refusal) -> String {
+        // A proxy may have joined the header's lines with commas.
+        let offered = headers.all("x-stream-protocol-version").flatMap { $0.parts(",") }.map(\.trimmed)
         if offered.isEmpty { return "" }
         if let chosen = offered.first(where: served.contains) { return chosen }
         var headers: HTTPHeaders = [:]

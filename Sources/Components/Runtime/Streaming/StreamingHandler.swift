@@ -33,6 +33,9 @@ struct StreamingHandler: HTTPHandler {
         let headers = request.head.headers
         let connection = IdleWatch(ServerTunnel(request, response))
         if WebSocketUpgrade.isAsked(headers) {
+            guard request.head.method == "GET" else {
+                throw StreamUpgrade.Refusal(status: 405, message: "a WebSocket is opened with GET")
+            }
             let offered = WebSocketUpgrade.offered(headers)
             let session = try self.webSocketSession(ticket, offered)
             let answer = try WebSocketUpgrade.answer(headers, session.subprotocol)
@@ -42,7 +45,7 @@ struct StreamingHandler: HTTPHandler {
             let served =
                 ticket.options == nil
                 ? [StreamUpgrade.portForwardProtocol] : StreamUpgrade.remoteCommandProtocols
-            let chosen = try StreamUpgrade.choose(headers.all("x-stream-protocol-version"), from: served)
+            let chosen = try StreamUpgrade.choose(headers, from: served)
             let answer: HTTPHeaders = [
                 "upgrade": "SPDY/3.1", "connection": "Upgrade", "x-stream-protocol-version": chosen,
             ]
@@ -64,7 +67,8 @@ struct StreamingHandler: HTTPHandler {
             if offered.contains(StreamUpgrade.tunnelledPortForward) {
                 return TunnelledPortForward(session: PortForwardSession(engine: self.engine, request: request))
             }
-            guard let (name, channels) = StreamUpgrade.channels(offered, since: 4) else { break }
+            try StreamUpgrade.check(ports: request.port)
+            guard let (name, channels) = StreamUpgrade.channels(offered, of: 4...4) else { break }
             return ChannelPortForward(engine: self.engine, request: request, subprotocol: name, channels: channels)
         case .exec, .attach:
             guard let (name, channels) = StreamUpgrade.channels(offered), let options = ticket.options else { break }

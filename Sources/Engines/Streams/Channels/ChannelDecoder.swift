@@ -27,7 +27,8 @@ package struct ChannelDecoder: Sendable {
         var piece = piece
         if self.channel == nil {
             guard let first: UInt8 = piece.readInteger() else { return nil }
-            self.channel = try self.number(first)
+            // Channels above 9 have the characters that follow the digits.
+            self.channel = self.subprotocol.isBase64 ? first &- UInt8(ascii: "0") : first
         }
         guard let channel = self.channel else { return nil }
         if self.subprotocol.isBase64 || channel == ChannelProtocol.Channel.close.rawValue {
@@ -46,13 +47,6 @@ package struct ChannelDecoder: Sendable {
         }
         if self.subprotocol.isBase64 { piece = try Self.decode(piece) }
         return piece.readableBytes == 0 ? nil : .data(channel: channel, piece)
-    }
-
-    private func number(_ first: UInt8) throws(WebSocketError) -> UInt8 {
-        guard self.subprotocol.isBase64 else { return first }
-        let digits = UInt8(ascii: "0")...UInt8(ascii: "9")
-        guard digits.contains(first) else { throw WebSocketError(.protocolError, "message begins with no channel") }
-        return first - digits.lowerBound
     }
 
     private static func decode(_ text: ByteBuffer) throws(WebSocketError) -> ByteBuffer {

@@ -37,8 +37,12 @@ enum ConnectionOptions {
         switch field.kind {
         case .bool: return .bool(text != "0" && text.lowercased() != "false")
         case .int32:
-            guard let number = Int32(text) else {
-                throw StatusError.badRequest("strconv.ParseInt: parsing \(GoSyntax.quoted(text)): invalid syntax")
+            // The only numbers among the options are ports.
+            guard let number = UInt16(text) else {
+                let cause = UInt64(text) == nil ? "invalid syntax" : "value out of range"
+                throw StatusError.badRequest(
+                    "cannot convert to []int32: strconv.ParseUint: parsing \(GoSyntax.quoted(text)): \(cause)"
+                )
             }
             return .int(Int64(number))
         default: return .string(text)
