@@ -1,5 +1,6 @@
 import Core
 import Documents
+import KubernetesAPI
 import Linux
 import Logging
 import RPCMessages
@@ -11,6 +12,13 @@ struct RegistryLoginsTests {
     private static func users(_ patterns: [String], for image: String) -> [String] {
         let auths = JSONObject(patterns.map { ($0, ["username": .string($0)]) })
         return RegistryLogins(.object(auths)).find(for: image).map(\.username)
+    }
+
+    private static func logins(inSecret text: String) -> RegistryLogins {
+        var secret = CoreV1.Secret()
+        secret.type = .dockerconfigjson
+        secret.data = [".dockerconfigjson": Array(text.utf8)]
+        return RegistryLogins(secret: secret)
     }
 
     @Test(arguments: [
@@ -30,12 +38,12 @@ struct RegistryLoginsTests {
     @Test func theMostSpecificLoginComesFirst() {
         let patterns = ["eu.r.test/team", "eu.r.test", "*.r.test"]
         #expect(Self.users(patterns.reversed(), for: "eu.r.test/team/app") == patterns)
-        #expect(RegistryLogins(secret: [".dockerconfigjson": [1, 2]]).find(for: "nginx").isEmpty)
+        #expect(Self.logins(inSecret: "{").find(for: "nginx").isEmpty)
     }
 
     @Test func keysCountInAnyCase() {
         let secret = #"{"Auths": {"r.test": {"Username": "ann", "PASSWORD": "secret"}}}"#
-        let logins = RegistryLogins(secret: [".dockerconfigjson": Array(secret.utf8)]).find(for: "r.test/app")
+        let logins = Self.logins(inSecret: secret).find(for: "r.test/app")
         #expect(logins.map { "\($0.username):\($0.password)" } == ["ann:secret"])
     }
 

@@ -14,7 +14,10 @@ import Wire
             try await CountingRegistry(BusyboxImage(in: runtime.scratch), needsLogin: true).serving { image in
                 let cluster = KubeletFixture.Cluster()
                 let login = #"{"\#(RegistryLogins.host(of: image))":{"username":"ada","password":"secret"}}"#
-                let secret = CoreV1.Secret { $0.data = [".dockercfg": Array(login.utf8)] }
+                let secret = CoreV1.Secret { secret in
+                    secret.type = .dockercfg
+                    secret.data = [".dockercfg": Array(login.utf8)]
+                }
                 cluster.state.withLock { $0.secrets = ["owner": secret, "copy": secret] }
                 // Each pod names the Secret of its own name, and has a kubelet of its own.
                 let pods: [(String, CoreV1.PullPolicy, String)] = [

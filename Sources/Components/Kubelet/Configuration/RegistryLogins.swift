@@ -1,6 +1,7 @@
 internal import Core
 internal import Documents
 internal import Glibc
+internal import KubernetesAPI
 
 /// Credentials for registries, each under a pattern of the images that it is for. Pure.
 ///
@@ -50,30 +51,38 @@ struct RegistryLogins: Sendable {
         self.entries = entries.sorted { $0.pattern.text > $1.pattern.text }
     }
 
-    /// Reads a pull Secret in either of Docker's formats. One that is malformed has no logins.
-    init(secret data: [String: [UInt8]]) {
-        if let bytes = data[".dockerconfigjson"] {
-            self.init((try? JSONParser.parse(bytes))?[folded: "auths"])
-        } else {
-            self.init(data[".dockercfg"].flatMap { try? JSONParser.parse($0) })
+    /// Reads a pull Secret in either of Docker's formats. One that is malformed or of another type has no logins.
+    init(secret: CoreV1.Secret) {
+        func document(_ key: String) -> JSONValue? { secret.data[key].flatMap { try? JSONParser.parse($0) } }
+        switch secret.type {
+        case .dockerconfigjson: self.init(document(".dockerconfigjson")?[folded: "auths"])
+        case .dockercfg: self.init(document(".dockercfg"))
+        default: self.init(nil)
         }
     }
 
     /// Returns the credentials to try for an image, the most specific first.
-    func find(for image: String) -> [CRI.AuthConfig] {
+    func find(for image: String) -> [CRI.AuthConfig] { self.matches(for: image).map(\.auth) }
+
+    /// Like `find`, with the text of each pattern. Of two such texts, the greater is the more specific.
+    func matches(for image: String) -> [(pattern: String, auth: CRI.AuthConfig)] {
         let repository = Self.repository(of: image)
         var found = self.entries.filter { $0.pattern.matches(repository) }
         if found.isEmpty, repository.hasPrefix("docker.io/") {
             found = self.entries.filter { Self.hubHosts.contains($0.pattern.text) }
         }
-        return found.map { _, login in
-            CRI.AuthConfig {
-                $0.username = login[folded: "username"]?.string ?? ""
-                $0.password = login[folded: "password"]?.string ?? ""
-                $0.auth = login[folded: "auth"]?.string ?? ""
-                $0.identityToken = login[folded: "identitytoken"]?.string ?? ""
-                $0.serverAddress = Self.host(of: image)
-            }
+        return found.map { ($0.pattern.text, Self.auth(of: $0.login, host: Self.host(of: image))) }
+    }
+
+    /// The field `auth`, which is `username:password` in Base64, counts before the fields of those names.
+    private static func auth(of login: JSONValue, host: String) -> CRI.AuthConfig {
+        let encoded = (login[folded: "auth"]?.string ?? "").filter { !$0.isNewline }
+        let (username, password) = String(decoding: Base64.decodeUnpadded(encoded) ?? [], as: UTF8.self).cut(at: ":")
+        return CRI.AuthConfig {
+            $0.username = password == nil ? login[folded: "username"]?.string ?? "" : username
+            $0.password = password ?? login[folded: "password"]?.string ?? ""
+            $0.identityToken = login[folded: "identitytoken"]?.string ?? ""
+            $0.serverAddress = host
         }
     }
 

@@ -115,9 +115,9 @@ extension PodOperation {
         return found.map { Credential(auth: $0) }
     }
 
-    /// The credentials for the image's registry from the pod's `imagePullSecrets`.
+    /// The credentials for the image's registry from the pod's `imagePullSecrets`, the most specific first.
     private func credentials(for image: String) async -> [Credential] {
-        var found: [Credential] = []
+        var found: [(pattern: String, credential: Credential)] = []
         for reference in self.pod.spec.imagePullSecrets {
             let namespace = self.pod.metadata.namespace
             guard let secret = try? await self.tools.cluster.secret(reference.name, namespace: namespace) else {
@@ -128,15 +128,15 @@ extension PodOperation {
                 self.tools.cluster.record(event, about: self.pod)
                 continue
             }
-            for auth in GuardedWork(pod: self.pod).run({ RegistryLogins(secret: secret.data).find(for: image) }) {
+            let matches = GuardedWork(pod: self.pod).run { RegistryLogins(secret: secret).matches(for: image) }
+            for (pattern, auth) in matches {
                 // A copy of the Secret has the same content, and a Secret whose password was changed the same identity.
                 let content = [auth.serverAddress, auth.username, auth.password, auth.auth, auth.identityToken]
                 let identity = "\(namespace)/\(reference.name)/\(secret.metadata.uid)"
-                found.append(
-                    Credential(auth: auth, proofs: [HashName.sha256(content.joined(separator: "\n")), identity])
-                )
+                let proofs = [HashName.sha256(content.joined(separator: "\n")), identity]
+                found.append((pattern, Credential(auth: auth, proofs: proofs)))
             }
         }
-        return found
+        return found.sorted { $0.pattern > $1.pattern }.map(\.credential)
     }
 }

@@ -89,7 +89,7 @@ extension RegistryCredentials {
     init?(_ auth: CRI.AuthConfig) {
         if !auth.registryToken.isEmpty {
             self = .token(auth.registryToken)
-        } else if !auth.username.isEmpty {
+        } else if !auth.username.isEmpty, !auth.password.isEmpty {
             self = .basic(user: auth.username, password: auth.password)
         } else if !auth.identityToken.isEmpty {
             self = .identity(auth.identityToken)

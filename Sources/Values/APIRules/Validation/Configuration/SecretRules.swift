@@ -45,10 +45,15 @@ enum SecretRules {
             let keys = Self.requiredKeys[secret.type] ?? []
             let missing = keys.filter { secret.data[$0] == nil }
             let isDocker = secret.type.rawValue.hasPrefix("kubernetes.io/dockerc")
-            let broken =
-                isDocker ? keys.filter { secret.data[$0].map { (try? JSONParser.parse($0)) == nil } ?? false } : []
+            let broken = isDocker ? keys.filter { secret.data[$0].map(Self.isJSONObject) == false } : []
             return missing.map { .required(path.key($0)) }
-                + broken.map { .invalid(path.key($0), "<secret contents redacted>", "invalid character in JSON") }
+                + broken.map { .invalid(path.key($0), "<secret contents redacted>", "must be a JSON object") }
         }
+    }
+
+    /// Go's decoder takes null for an empty object.
+    private static func isJSONObject(_ bytes: [UInt8]) -> Bool {
+        guard let document = try? JSONParser.parse(bytes) else { return false }
+        return document.object != nil || document.isNull
     }
 }
