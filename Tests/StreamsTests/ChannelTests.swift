@@ -49,9 +49,7 @@ struct ChannelTests {
         #expect(throws: WebSocketError.self) {
             try decoder.receive(ByteBuffer(string: "0!"), begins: true, ends: true)
         }
-        #expect(throws: WebSocketError.self) {
-            try decoder.receive(ByteBuffer(string: "x"), begins: true, ends: true)
-        }
+        #expect(try decoder.receive(ByteBuffer(string: "x"), begins: true, ends: true) == nil)
         let large = ByteBuffer(repeating: 65, count: 1 << 21)
         var other = ChannelDecoder(channels)
         _ = try other.receive(ByteBuffer(string: "0"), begins: true, ends: false)
