@@ -150,6 +150,21 @@ import TransportTestSupport
         await client.shutdown()
     }
 
+    /// A plugin binds its socket in its container, where the kubelet's directory has a shorter path.
+    @Test func aSocketWithALongPathIsReached() async throws {
+        let path = "/tmp/martlet-\(UInt64.random(in: 0 ... .max)).sock"
+        let long = path + String(repeating: "-", count: 150)
+        try await TestServer.run(address: .unix(path: path)) { _, response in
+            try await response.respond(status: 204)
+        } _: { (_) async throws in
+            try #require(link(path, long) == 0)
+            defer { unlink(long) }
+            let client = try TestServer.client(.unix(path: long))
+            #expect(try await client.execute(Self.head).status == 204)
+            await client.shutdown()
+        }
+    }
+
     /// Nobody finds a server again whose socket's file is gone, so that it has to be started anew.
     @Test func aServerEndsWithTheFileOfItsSocket() async throws {
         let path = "/tmp/martlet-\(UInt64.random(in: 0 ... .max)).sock"

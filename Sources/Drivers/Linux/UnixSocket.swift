@@ -3,6 +3,9 @@ internal import Glibc
 
 /// Unix domain stream sockets.
 package enum UnixSocket {
+    /// The longest path that a socket's address holds (unix(7)).
+    package static let pathBytesMax = 107
+
     /// Returns a non-blocking listening socket. The path must not exist.
     package static func listen(at path: String, backlog: Int32 = 64) throws(SyscallError) -> Descriptor {
         Descriptor(takingOwnership: try checked(martlet_listen_unix(path, backlog), call: "bind", object: path))
@@ -14,10 +17,14 @@ package enum UnixSocket {
     }
 
     /// Returns a connected, non-blocking socket. Throws instead of waiting if the listener's queue is full.
+    ///
+    /// The path may be longer than `pathBytesMax`, as when a container has bound the socket under a shorter one.
     package static func connectAtOnce(to path: String) throws(SyscallError) -> Descriptor {
+        let handle = path.utf8.count > Self.pathBytesMax ? try Descriptor(path: path, [.pathOnly]) : nil
+        defer { withExtendedLifetime(handle) {} }
         let number = socket(AF_UNIX, Int32(SOCK_STREAM.rawValue | SOCK_CLOEXEC.rawValue | SOCK_NONBLOCK.rawValue), 0)
         let socket = Descriptor(takingOwnership: try checked(number < 0 ? -errno : number, call: "socket"))
-        let address = Netlink.bytes(sa_family_t(AF_UNIX)) + path.utf8
+        let address = Netlink.bytes(sa_family_t(AF_UNIX)) + (handle?.procPath ?? path).utf8
         let result = address.withUnsafeBytes {
             Glibc.connect(number, $0.baseAddress?.assumingMemoryBound(to: sockaddr.self), socklen_t($0.count))
         }

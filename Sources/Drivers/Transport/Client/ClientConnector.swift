@@ -86,11 +86,13 @@ struct ClientConnector: Sendable {
         return promise.futureResult
     }
 
-    /// A process that has given up root may need its deputy to connect, which SwiftNIO cannot ask.
+    /// SwiftNIO cannot reach a socket with a long path, nor ask the deputy of a process that has given up root.
     private static func connect(_ bootstrap: ClientBootstrap, toSocketAt path: String, on loop: any EventLoop)
         -> EventLoopFuture<any Channel>
     {
-        guard Deputy.current != nil else { return bootstrap.connect(unixDomainSocketPath: path) }
+        guard Deputy.current != nil || path.utf8.count > UnixSocket.pathBytesMax else {
+            return bootstrap.connect(unixDomainSocketPath: path)
+        }
         do {
             return bootstrap.withConnectedSocket(try UnixSocket.connectAtOnce(to: path).duplicate())
         } catch {
