@@ -1,33 +1,13 @@
 """The controllers beside kube-controller-manager. There is no scheduler and no kubelet: the test plays their parts."""
-import collections
 import json
 import re
 import time
 
-from side import Subject, wait_for
-from workloads import NODES, STEPS, Workload
+from history import History, path_of
+from workloads import Workload
 
-GROUPS = {
-    **dict.fromkeys(["Pod", "Service", "Endpoints", "PersistentVolumeClaim", "ConfigMap", "Secret", "ServiceAccount"], "/api/v1"),
-    **dict.fromkeys(["Namespace", "Node"], "/api/v1"),
-    **dict.fromkeys(["Deployment", "ReplicaSet", "StatefulSet", "DaemonSet", "ControllerRevision"], "/apis/apps/v1"),
-    **dict.fromkeys(["ResourceClaim", "ResourceClaimTemplate"], "/apis/resource.k8s.io/v1"),
-    "Job": "/apis/batch/v1", "PodDisruptionBudget": "/apis/policy/v1", "EndpointSlice": "/apis/discovery.k8s.io/v1",
-    "ClusterRole": "/apis/rbac.authorization.k8s.io/v1",
-}
-CLUSTER_KINDS = ["Namespace", "Node", "ClusterRole"]
 OBSERVED = ["Pod", "Endpoints", "EndpointSlice", "PersistentVolumeClaim", "PodDisruptionBudget", "Deployment", "ReplicaSet",
             "StatefulSet", "DaemonSet", "ControllerRevision", "Job"]
-# No node ever sends a heartbeat.
-PATIENT = "--node-monitor-grace-period 10h --node-startup-grace-period 10h"
-# These are on in the release that Martlet follows.
-GATES = "--feature-gates DeploymentReplicaSetTerminatingReplicas=true"
-NOW = "2026-01-01T00:00:00Z"
-
-
-def path_of(kind, namespace=None, name=None):
-    plural = kind.lower() + "s" * (kind != "Endpoints")
-    return "/".join([GROUPS[kind], *(["namespaces", namespace] if namespace else []), plural, *([name] if name else [])])
 
 
 def version_of(spec):
@@ -96,10 +76,9 @@ def outline(kind, value):
     return [f"{json.dumps(facts, sort_keys=True, ensure_ascii=False)} {membership(metadata)}"]
 
 
-class Controllers(Subject):
-    """The seeds of a batch take their steps together, each in a namespace of its own."""
-
-    batch_size = 100
+class Controllers(History):
+    kinds = OBSERVED
+    addresses = 0
     # This is longer than a Job waits after its second failure, which is the most that a seed has.
     quiet_seconds = 22
 
@@ -108,34 +87,15 @@ class Controllers(Subject):
         workload = Workload(seed)
         return {"objects": workload.objects, "steps": workload.steps}
 
-    def start(self, programs):
-        if not self.is_martlet:
-            self.start_apiserver(programs, GATES)
-            self.run(f"start_controllers {PATIENT} {GATES} --kube-api-qps 1000 --kube-api-burst 1000 "
-                     "--service-account-private-key-file $D/key")
-            return self.connect()
-        self.run(f"""address=192.0.2.1 && . "$ROOT/Tests/Benchmarks/real-kubernetes.sh" && make_credentials && {{
-            $M apiserver --data-dir $D/store --tls-cert-file $D/certificate --tls-private-key-file $D/key \\
-                --client-ca-file $D/certificate --service-account-signing-key-file $D/key > $D/apiserver.log 2>&1 &
-            }} && until_true kubectl get --raw /readyz && {{
-            $M controller-manager --kubeconfig $KUBECONFIG --root-ca-file $D/certificate {PATIENT} > $D/controllers.log 2>&1 &
-            }}""")
-        self.connect()
+    def title(self, value, index):
+        return f"step {index} of a {value['objects'][-1]['kind']}, {json.dumps(['create', *value['steps']][index])}"
 
-    def add_nodes(self):
-        for name, (labels, effects) in NODES.items():
-            ready = {"type": "Ready", "status": "True", "lastHeartbeatTime": NOW, "lastTransitionTime": NOW}
-            taints = [{"key": "special", "effect": effect} for effect in effects]
-            node = {"metadata": {"name": name, "labels": labels}, "spec": {"taints": taints}, "status": {"conditions": [ready]}}
-            self.require("POST", "/api/v1/nodes", node)
-        wait_for(lambda: "not-ready" not in self.request("GET", "/api/v1/nodes").text, "nodes without that taint")
+    def outline(self, seed, kind, value):
+        return outline(kind, value)
 
-    def create(self, namespace, objects):
-        *others, workload = objects
-        for value in others:
-            self.require("POST", path_of(value["kind"], namespace), value)
-        wait_for(lambda: self.request("GET", f"/api/v1/namespaces/{namespace}/serviceaccounts/default").status == 200, "an account")
-        self.require("POST", path_of(workload["kind"], namespace), workload)
+    def set_up(self, seed, value):
+        for each in value["objects"]:
+            self.require("POST", path_of(each["kind"], f"seed-{seed}"), each)
 
     def report(self, pod, phase, is_pod_ready=False):
         """Gives a pod a node, and the status that a kubelet would."""
@@ -152,8 +112,11 @@ class Controllers(Subject):
         status = {"phase": phase, "podIP": address, "conditions": conditions, "containerStatuses": [container]}
         self.request("PATCH", f"{path}/status", {"status": status})
 
-    def take(self, step, namespace, kind, pods):
-        """`pods` are those that the step before has left. The controllers may delete one before its turn comes."""
+    def take(self, seed, value, step):
+        """Acts on the pods that the step before has left. The controllers may delete one before its turn comes."""
+        namespace, kind = f"seed-{seed}", value["objects"][-1]["kind"]
+        pods = sorted(self.objects[seed, "Pod"], key=pod_outline)
+
         def path(pod):
             return path_of("Pod", namespace, pod["metadata"]["name"])
 
@@ -179,49 +142,3 @@ class Controllers(Subject):
             self.request("DELETE", path(live[0]))
         elif step == "relabel-one" and live:
             self.request("PATCH", path(live[0]), {"metadata": {"labels": {"app": None}}})
-
-    def observe(self, title_of):
-        """Returns the answers of all seeds, and notes their pods."""
-        found = collections.defaultdict(dict)
-        self.pods = collections.defaultdict(list)
-        for kind in OBSERVED:
-            lines = collections.defaultdict(list)
-            for value in self.get(path_of(kind))["items"]:
-                if (namespace := value["metadata"]["namespace"]).startswith("seed-"):
-                    seed = int(namespace.removeprefix("seed-"))
-                    lines[seed] += outline(kind, value)
-                    self.pods[seed] += [value] * (kind == "Pod")
-            for seed in (seed for seed in lines if lines[seed]):
-                found[seed][f"{title_of(seed)}: {kind}"] = " | ".join(sorted(lines[seed]))
-        return found
-
-    def await_rest(self, inputs, title_of):
-        """Martlet is not waited for any longer once all its answers have been right for two looks."""
-        former, changed_at = None, time.monotonic()
-        while True:
-            time.sleep(2)
-            seen = self.observe(title_of)
-            if seen != former:
-                former, changed_at = seen, time.monotonic()
-            elif self.is_martlet and all(self.is_right(seed, f"{title_of(seed)}: ", seen[seed]) for seed in inputs):
-                return seen
-            elif time.monotonic() - changed_at > self.quiet_seconds:
-                return seen
-
-    def answers(self, inputs):
-        self.addresses = 0
-        self.add_nodes()
-        for seed in inputs:
-            self.require("POST", "/api/v1/namespaces", {"metadata": {"name": f"seed-{seed}"}})
-        for seed, value in inputs.items():
-            self.create(f"seed-{seed}", value["objects"])
-        kinds = {seed: value["objects"][-1]["kind"] for seed, value in inputs.items()}
-        answers = {seed: {} for seed in inputs}
-        for index in range(STEPS + 1):
-            steps = {seed: ["create", *value["steps"]][index] for seed, value in inputs.items()}
-            for seed in inputs if index else []:
-                self.take(steps[seed], f"seed-{seed}", kinds[seed], sorted(self.pods[seed], key=pod_outline))
-            seen = self.await_rest(inputs, lambda seed: f"step {index} of a {kinds[seed]}, {json.dumps(steps[seed])}")
-            for seed in inputs:
-                answers[seed].update(sorted(seen[seed].items()))
-        return answers

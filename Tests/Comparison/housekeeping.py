@@ -1,22 +1,29 @@
 """The controllers that run no workload, beside kube-controller-manager."""
-import collections
+import base64
+import functools
 import json
 import re
+import subprocess
 
-from controllers import CLUSTER_KINDS, Controllers, path_of
-from side import wait_for
-from stories import STEPS, UID_OF, Story
+from history import History, path_of
+from stories import REQUEST_OF, UID_OF, Story
 
 # The kinds that are looked at in the story of each topic.
 OBSERVED = {
     "mirroring": ["EndpointSlice"], "garbage": ["ConfigMap"], "aggregation": ["ClusterRole"],
     "accounts": ["ServiceAccount", "Secret", "ConfigMap"], "volumes": ["Pod", "PersistentVolumeClaim"],
     "device_claims": ["Pod", "ResourceClaim"], "namespace_deletion": ["Namespace", "ConfigMap", "Secret", "Pod", "Service"],
-    "taints": ["Node", "Pod"],
+    "taints": ["Node", "Pod"], "quotas": ["ResourceQuota"], "cron_jobs": ["CronJob", "Job"],
+    "autoscalers": ["HorizontalPodAutoscaler", "ReplicationController"], "certificates": ["CertificateSigningRequest"],
+    "pod_garbage": ["Node", "Pod"], "attachments": ["VolumeAttachment"], "replication": ["ReplicationController", "Pod"],
+    "protection": ["PersistentVolume", "VolumeAttributesClass"], "service_ranges": ["ServiceCIDR"],
+    "policies": ["ValidatingAdmissionPolicy"],
 }
 # Only the presence of these fields is compared.
 VOLATILE = {"uid", "creationTimestamp", "deletionTimestamp", "lastTransitionTime", "timeAdded", "ca.crt", "token", "clusterIP",
-            "clusterIPs", "kubernetes.io/service-account.uid"}
+            "clusterIPs", "kubernetes.io/service-account.uid", "lastUpdateTime", "lastScaleTime", "lastScheduleTime", "request",
+            "batch.kubernetes.io/cronjob-scheduled-timestamp", "podCIDR", "podCIDRs", "lastPhaseTransitionTime",
+            "controller-uid", "batch.kubernetes.io/controller-uid"}
 # The number of writes is no matter, and the wording of a description is Martlet's own.
 IGNORED = {"resourceVersion", "generation", "generateName", "managedFields", "kubernetes.io/description"}
 
@@ -26,7 +33,27 @@ def normalized(value):
         return [normalized(each) for each in value]
     if isinstance(value, dict):
         return {key: key in VOLATILE or normalized(each) for key, each in value.items() if key not in IGNORED}
-    return re.sub(r"^(s|p-[xy])-[a-z0-9]{5}$", r"\1-…", value) if isinstance(value, str) else value
+    # Generated names end in five random characters, and those of a CronJob's Jobs in a time.
+    return re.sub(r"^(s|w|p-[xy])-([a-z0-9]{5}|\d{8})$", r"\1-…", value) if isinstance(value, str) else value
+
+
+def openssl(*arguments, given=None):
+    return subprocess.run(["openssl", *arguments], input=given, capture_output=True, check=True).stdout
+
+
+@functools.cache
+def signing_request(text):
+    """Makes a request for a subject, which a name for the extension subjectAltName may follow after a space."""
+    subject, *names = text.split()
+    extensions = [word for name in names for word in ["-addext", f"subjectAltName={name}"]]
+    key = ["-newkey", "ec", "-pkeyopt", "ec_paramgen_curve:P-256", "-noenc", "-keyout", "/dev/null"]
+    return base64.b64encode(openssl("req", "-new", *key, "-subj", subject, *extensions)).decode()
+
+
+@functools.cache
+def described(certificate):
+    extensions = "keyUsage,extendedKeyUsage,basicConstraints,subjectAltName"
+    return openssl("x509", "-noout", "-subject", "-ext", extensions, given=base64.b64decode(certificate)).decode()
 
 
 def outline(kind, value):
@@ -44,58 +71,58 @@ def outline(kind, value):
         # Only since 1.36 does a claim not block the deletion of its pod.
         value["metadata"]["ownerReferences"][0].pop("blockOwnerDeletion", None)
     if kind == "Node":
-        value = {"taints": sorted(value["spec"].get("taints", []), key=lambda taint: taint["key"])}
+        # The taint that evicts from a node that is not ready comes at a limited rate.
+        taints = [each for each in value["spec"].pop("taints", []) if each["effect"] != "NoExecute" or "not-ready" not in each["key"]]
+        value = {"metadata": value["metadata"], "spec": value["spec"], "taints": sorted(taints, key=lambda taint: taint["key"])}
+    if kind == "ValidatingAdmissionPolicy":
+        # Kubernetes leaves out an empty `typeChecking` if there have been warnings before.
+        value["status"].setdefault("typeChecking", {})
+    if kind == "HorizontalPodAutoscaler":
+        # Neither side has metrics, but only Martlet serves their API.
+        for condition in value["status"].get("conditions", []):
+            condition["message"] = condition["message"].split("for resource cpu")[0]
+    if kind in ["CronJob", "HorizontalPodAutoscaler", "ValidatingAdmissionPolicy"]:
+        value = value["status"]
+    if kind == "Job":
+        value = value["metadata"]
+    if kind == "ReplicationController":
+        value = {"replicas": value["spec"]["replicas"], "status": value["status"]}
+    if kind == "CertificateSigningRequest":
+        value = {**value["status"], "certificate": "certificate" in value["status"] and described(value["status"]["certificate"])}
     return json.dumps(normalized(value), sort_keys=True, ensure_ascii=False)
 
 
-class Housekeeping(Controllers):
-    """The seeds of a batch take their steps together. Objects outside of namespaces have their seed in their names."""
-
-    quiet_seconds = 12
+class Housekeeping(History):
+    kinds = sorted({kind for kinds in OBSERVED.values() for kind in kinds})
+    # Kubernetes collects the garbage among pods every 20 seconds.
+    quiet_seconds = 24
 
     @classmethod
     def input_of(cls, seed):
         story = Story(seed)
         return {"topic": story.topic, "setup": story.setup, "steps": story.steps}
 
-    def send(self, seed, method, kind, name, body):
-        namespace = None if kind in CLUSTER_KINDS else f"seed-{seed}"
+    def title(self, value, index):
+        return f"step {index} of {value['topic']}, {json.dumps(['set up', *value['steps']][index])}"
+
+    def outline(self, seed, kind, value):
+        if kind == "VolumeAttachment" and not value["status"]["attached"]:
+            # The test plays the driver's attacher.
+            self.request("PATCH", path_of(kind, name=value["metadata"]["name"] + "/status"), {"status": {"attached": True}})
+        return [outline(kind, value)] if kind in OBSERVED[self.inputs[seed]["topic"]] else []
+
+    def set_up(self, seed, value):
+        for step in value["setup"]:
+            self.take(seed, value, step)
+
+    def take(self, seed, value, step):
+        method, kind, name, body = step
 
         def uid(match):
-            status, text = self.request("GET", path_of(kind, namespace, match[1]))
+            status, text = self.request("GET", path_of(match[1], f"seed-{seed}", match[2]))
             return json.loads(text)["metadata"]["uid"] if status == 200 else "absent"
 
-        body = json.loads(re.sub(UID_OF + r"(\w+)", uid, json.dumps(body)))
+        text = re.sub(UID_OF + r"(\w+)/(\w+)", uid, json.dumps(body))
+        text = re.sub(REQUEST_OF + '([^"]+)', lambda match: signing_request(match[1]), text)
         is_creation = method == "POST" and "/" not in name
-        self.request(method, path_of(kind, namespace, None if is_creation else name), body)
-
-    def observe(self, title_of):
-        found = collections.defaultdict(dict)
-        for kind in {kind for kinds in OBSERVED.values() for kind in kinds}:
-            lines = collections.defaultdict(list)
-            for value in self.get(path_of(kind))["items"]:
-                metadata = value["metadata"]
-                if match := re.match(r"seed-(\d+)", metadata.get("namespace", metadata["name"])):
-                    lines[int(match[1])].append(outline(kind, value))
-            for seed in (seed for seed in lines if kind in OBSERVED[self.topics[seed]]):
-                found[seed][f"{title_of(seed)}: {kind}"] = " | ".join(sorted(lines[seed]))
-        return found
-
-    def answers(self, inputs):
-        self.topics = {seed: value["topic"] for seed, value in inputs.items()}
-        self.add_nodes()
-        for seed in inputs:
-            self.require("POST", path_of("Namespace"), {"metadata": {"name": f"seed-{seed}"}})
-        for seed, value in inputs.items():
-            for kind, name in [("ServiceAccount", "default"), ("ConfigMap", "kube-root-ca.crt")]:
-                wait_for(lambda: self.request("GET", path_of(kind, f"seed-{seed}", name)).status == 200, name)
-        answers = {seed: {} for seed in inputs}
-        for index in range(STEPS + 1):
-            for seed, value in inputs.items():
-                for request in [value["steps"][index - 1]] if index else value["setup"]:
-                    self.send(seed, *request)
-            steps = {seed: ["set up", *value["steps"]][index] for seed, value in inputs.items()}
-            seen = self.await_rest(inputs, lambda seed: f"step {index} of {self.topics[seed]}, {json.dumps(steps[seed])}")
-            for seed in inputs:
-                answers[seed].update(sorted(seen[seed].items()))
-        return answers
+        self.request(method, path_of(kind, f"seed-{seed}", None if is_creation else name), json.loads(text))

@@ -4,7 +4,6 @@ from generator import Generator
 STEPS = 7
 # A pod that loses the first label leaves its workload, but stays with the Service and the budget.
 OWNED, SERVING = {"app": "a"}, {"tier": "t"}
-NODES = {"node-a": ({"zone": "x"}, []), "node-b": ({"zone": "y"}, []), "node-c": ({"zone": "x"}, ["NoSchedule"])}
 # What the test does to pods in the place of the scheduler and the kubelets, with the weight of each.
 POD_STEPS = ["ready-all"] * 5 + ["ready-one", "ready-one", "unready-one", "delete-one", "finish", "finish", "relabel-one"]
 

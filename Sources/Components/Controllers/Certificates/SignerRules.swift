@@ -14,23 +14,11 @@ enum SignerRules {
     /// The validation error of a CSR; nil when its signer accepts it.
     static func fault(_ request: CertificateRequest, _ spec: CertificatesV1.CertificateSigningRequestSpec) -> String? {
         switch spec.signerName {
-        case Self.client:
-            return Self.uses(spec.usages, within: [.clientAuth], required: [.clientAuth])
-        case Self.kubeletClient:
-            if let fault = Self.nodeFault(request) { return fault }
-            if !request.dnsNames.isEmpty { return "DNS subjectAltNames are not allowed" }
-            if !request.ipAddresses.isEmpty { return "IP subjectAltNames are not allowed" }
-            if request.hasOtherNames { return "URI subjectAltNames are not allowed" }
-            return Self.uses(spec.usages, within: [.clientAuth], required: [.clientAuth])
-        case Self.kubeletServing:
-            if let fault = Self.nodeFault(request) { return fault }
-            if request.dnsNames.isEmpty, request.ipAddresses.isEmpty {
-                return "at least one DNS or IP subjectAltName is required"
-            }
-            if request.hasOtherNames { return "Email and URI subjectAltNames are not allowed" }
-            return Self.uses(spec.usages, within: [.serverAuth], required: [.serverAuth])
-        case Self.legacy: return nil
-        default: return "the signer is not known"
+        case Self.client: Self.clientFault(spec.usages)
+        case Self.kubeletClient: Self.kubeletClientFault(request, spec.usages)
+        case Self.kubeletServing: Self.kubeletServingFault(request, spec.usages)
+        case Self.legacy: nil
+        default: "the signer is not known"
         }
     }
 
@@ -39,22 +27,47 @@ enum SignerRules {
         String(decoding: request.commonName.utf8.dropFirst(Self.nodePrefix.utf8.count), as: UTF8.self)
     }
 
-    private static func nodeFault(_ request: CertificateRequest) -> String? {
-        if request.organizations != [Self.nodes] { return "subject organization is not system:nodes" }
-        return request.commonName.hasPrefix(Self.nodePrefix)
-            ? nil : "subject common name does not begin with system:node:"
+    private static func clientFault(_ usages: [CertificatesV1.KeyUsage]) -> String? {
+        if let other = usages.first(where: { ![.clientAuth, .digitalSignature, .keyEncipherment].contains($0) }) {
+            return "invalid usage for client certificate: \(other.rawValue)"
+        }
+        return usages.contains(.clientAuth) ? nil : "missing required usage for client certificate: client auth"
     }
 
-    private static func uses(
-        _ usages: [CertificatesV1.KeyUsage],
-        within other: Set<CertificatesV1.KeyUsage>,
-        required: Set<CertificatesV1.KeyUsage>
-    ) -> String? {
-        let allowed = other.union([.digitalSignature, .keyEncipherment])
-        guard Set(usages).isSubset(of: allowed), required.isSubset(of: usages) else {
-            return "usages did not match \(allowed.map(\.rawValue).sorted())"
-        }
-        return nil
+    private static func kubeletClientFault(_ request: CertificateRequest, _ usages: [CertificatesV1.KeyUsage])
+        -> String?
+    {
+        if let fault = Self.organizationFault(request) { return fault }
+        if !request.dnsNames.isEmpty { return "DNS subjectAltNames are not allowed" }
+        if !request.emailAddresses.isEmpty { return "Email subjectAltNames are not allowed" }
+        if !request.ipAddresses.isEmpty { return "IP subjectAltNames are not allowed" }
+        if request.hasOtherNames { return "URI subjectAltNames are not allowed" }
+        return Self.commonNameFault(request) ?? Self.kubeletFault(usages, purpose: .clientAuth)
+    }
+
+    private static func kubeletServingFault(_ request: CertificateRequest, _ usages: [CertificatesV1.KeyUsage])
+        -> String?
+    {
+        if let fault = Self.organizationFault(request) { return fault }
+        if request.dnsNames.isEmpty, request.ipAddresses.isEmpty { return "DNS or IP subjectAltName is required" }
+        if !request.emailAddresses.isEmpty { return "Email subjectAltNames are not allowed" }
+        if request.hasOtherNames { return "URI subjectAltNames are not allowed" }
+        return Self.kubeletFault(usages, purpose: .serverAuth) ?? Self.commonNameFault(request)
+    }
+
+    private static func organizationFault(_ request: CertificateRequest) -> String? {
+        request.organizations == [Self.nodes] ? nil : "subject organization is not system:nodes"
+    }
+
+    private static func commonNameFault(_ request: CertificateRequest) -> String? {
+        request.commonName.hasPrefix(Self.nodePrefix) ? nil : "subject common name does not begin with system:node:"
+    }
+
+    /// A kubelet's certificate has its purpose and digital signatures, and may have key encipherment for an RSA key.
+    private static func kubeletFault(_ usages: [CertificatesV1.KeyUsage], purpose: CertificatesV1.KeyUsage) -> String? {
+        let all: Set = [purpose, .digitalSignature, .keyEncipherment]
+        guard Set(usages + [.keyEncipherment]) != all else { return nil }
+        return "usages did not match [\(all.map(\.rawValue).sorted().joined(separator: " "))]"
     }
 
     /// The uses that a certificate is limited to.

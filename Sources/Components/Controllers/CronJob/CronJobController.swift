@@ -190,13 +190,15 @@ package struct CronJobController: Controller {
             (.complete, cron.spec.successfulJobsHistoryLimit ?? 3), (.failed, cron.spec.failedJobsHistoryLimit ?? 1),
         ]
         return limits.flatMap { (type: BatchV1.JobConditionType, limit: Int32) -> [Write] in
-            let ended = jobs.filter { $0.status.end?.type == type && !$0.metadata.isDeleting }.sorted {
-                let left = $0.metadata.creationTimestamp.instant
-                let right = $1.metadata.creationTimestamp.instant
-                return left == right ? $0.metadata.name < $1.metadata.name : left < right
-            }
+            let ended = jobs.filter { $0.status.end?.type == type && !$0.metadata.isDeleting }
+                .sorted { (Self.start(of: $0), $0.metadata.name) < (Self.start(of: $1), $1.metadata.name) }
             return ended.prefix(max(0, ended.count - Int(limit))).map { Self.delete($0, of: cron) }
         }
+    }
+
+    /// A Job that was suspended, as by a queue, starts later than it was made.
+    private static func start(of job: BatchV1.Job) -> Instant {
+        (job.status.startTime ?? job.metadata.creationTimestamp).instant
     }
 
     private static func delete(_ job: BatchV1.Job, of cron: BatchV1.CronJob) -> Write {

@@ -101,7 +101,7 @@ package enum QuotaUsage {
         }
         // Lowering the request after a failed expansion does not free storage that may already be allocated.
         let sizes = [claim.spec.resources.requests["storage"], claim.status.allocatedResources["storage"]]
-        if let request = sizes.compactMap({ $0?.amount }).max() {
+        if let request = sizes.compactMap({ $0?.amount }).max()?.rounded(to: 0) {
             usage["requests.storage"] = request
             if !storageClass.isEmpty { usage["\(storageClass)\(Self.classMark)requests.storage"] = request }
         }
