@@ -4,7 +4,7 @@ internal import NIOHTTP1
 extension HTTPHeaders {
     /// The fields of an HTTP/1.1 message.
     init(_ headers: NIOHTTP1.HTTPHeaders) {
-        self.init(fields: headers.map { HTTP2Field(name: $0.name.lowercasedASCII(), value: $0.value) })
+        self.init(fields: headers.map { HTTP2Field(name: $0.name.lowercasedASCII(), value: $0.value.withoutPadding()) })
     }
 }
 
@@ -19,6 +19,15 @@ extension NIOHTTP1.HTTPHeaders {
 }
 
 extension String {
+    /// The parser leaves spaces and tabs at the end of a field's value, which are no part of it (RFC 9112 §5.1).
+    fileprivate func withoutPadding() -> String {
+        var value = self
+        while value.utf8.last == UInt8(ascii: " ") || value.utf8.last == UInt8(ascii: "\t") {
+            value.unicodeScalars.removeLast()
+        }
+        return value
+    }
+
     /// Capitalizes a lower-case field name as is customary in HTTP/1.1 and in Go: `Content-Type`. Names are
     /// case-insensitive, but some scripts depend on the case.
     fileprivate func capitalizedFieldName() -> String {

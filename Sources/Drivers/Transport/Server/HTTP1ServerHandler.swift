@@ -227,13 +227,14 @@ final class HTTP1ServerHandler: ChannelDuplexHandler, ExchangeMailbox.Consumer {
             // The decoder parses nothing after a request that asks for an upgrade.
             keepsAlive: head.isKeepAlive && upgrade == nil && head.method != .CONNECT
         )
+        let requestHead = HTTPRequestHead(head, scheme: self.server.scheme)
         // A client of HTTP/1.0 would take the status 100 for the response (RFC 9110 §10.1.1).
-        if head.version != .http1_0, head.headers.first(name: "expect")?.lowercased() == "100-continue" {
+        if head.version != .http1_0, requestHead.headers.first("expect")?.lowercased() == "100-continue" {
             let proceed = NIOHTTP1.HTTPResponseHead(version: head.version, status: .continue)
             context.writeAndFlush(self.wrapOutboundOut(.head(proceed)), promise: nil)
         }
         let request = HTTPServerRequest(
-            head: HTTPRequestHead(head, scheme: self.server.scheme),
+            head: requestHead,
             version: .http1,
             peer: self.server.peer,
             body: HTTPBody(exchange),
