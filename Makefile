@@ -13,7 +13,7 @@ PACKAGES := libnghttp2-dev libprotobuf-c-dev protobuf-c-compiler protobuf-compil
     libzstd-dev libyaml-dev libsystemd-dev libtomlplusplus-dev libjemalloc2 esbuild pkg-config python3 busybox-static $(RUN_PACKAGES)
 PEERS := age conntrack etcd-client etcd-server containerd skopeo docker-registry curl jq procps python3-websockets python3-dnspython wrk wireguard-go wireguard-tools apparmor \
     openssl python3-venv shellcheck lua-check dbus-daemon tinyproxy-bin chromium-headless-shell chromium-driver python3-selenium fonts-inter e2fsprogs \
-    binutils patchelf zstd xz-utils strace
+    binutils patchelf zstd xz-utils strace python3-h2
 # Programs that the machine may not have in the versions that tests need (Tests/Testing/TestTools.swift).
 TOOLS := .build/tools/bin/kubectl .build/tools/bin/helm .build/tools/debian/usr/bin/etcd .build/tools/python/requirements.txt
 SUDO := $(shell [ "$$(id -u)" = 0 ] || echo sudo)
@@ -286,7 +286,7 @@ test-cluster-run: build ## Run RUNS commands in clusters of their own, eight at 
 	$(call install,jq procps)
 	$(SUDO) Tests/Release/cluster-run.sh $(CURRENT_PROGRAM) $(RUNS)
 
-compare: test-deps build ## Compare the part SUBJECT (controllers, dns, housekeeping, patches, pulls, webhooks) with its original in ORIGINALS=directory; SEEDS=0-499.
+compare: test-deps build ## Compare the part SUBJECT (controllers, credentials, dns, housekeeping, patches, pulls, requests, streams, usage, webhooks) with its original in ORIGINALS=directory; SEEDS=0-499.
 	$(SUDO) Tests/Comparison/compare.py $(SUBJECT) $(if $(filter command,$(origin SEEDS)),$(SEEDS),0-499) \
 	    --martlet $(CURRENT_PROGRAM) --originals '$(or $(ORIGINALS),.)' --answers .build/answers
 

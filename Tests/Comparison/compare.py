@@ -18,15 +18,20 @@ sys.path.insert(0, str(HERE.parent / "Harness"))
 
 import allowed
 from controllers import Controllers
+from credentials import Credentials
 from housekeeping import Housekeeping
 from names import Names
 from patches import Patches
 from pulls import Pulls
 from side import ROOT, parse_seeds, prepare_environment
+from sloppy_clients import SloppyClients
+from streams import Streams
+from usage import Usage
 from webhooks import Webhooks
 
-SUBJECTS = {"controllers": Controllers, "dns": Names, "housekeeping": Housekeeping, "patches": Patches, "pulls": Pulls,
-            "webhooks": Webhooks}
+SUBJECTS = {"controllers": Controllers, "credentials": Credentials, "dns": Names, "housekeeping": Housekeeping,
+            "patches": Patches, "pulls": Pulls, "requests": SloppyClients, "streams": Streams,
+            "usage": Usage, "webhooks": Webhooks}
 # Later differences of a seed mostly follow from its first ones.
 REPORTED_MAX = 6
 

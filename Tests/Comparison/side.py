@@ -94,10 +94,10 @@ class Side:
         cluster, user = access["clusters"][0]["cluster"], access["users"][0]["user"]
         pem = self.machine.directory / "client.pem"
         pem.write_bytes(b"".join(base64.b64decode(user[f"client-{part}-data"]) for part in ["certificate", "key"]))
-        context = ssl.create_default_context(cadata=base64.b64decode(cluster["certificate-authority-data"]).decode())
-        context.load_cert_chain(pem)
+        self.client_tls = ssl.create_default_context(cadata=base64.b64decode(cluster["certificate-authority-data"]).decode())
+        self.client_tls.load_cert_chain(pem)
         server = cluster["server"].removeprefix("https://")
-        self.connection = http.client.HTTPSConnection(server, context=context, timeout=60)
+        self.connection = http.client.HTTPSConnection(server, context=self.client_tls, timeout=60)
 
     def run(self, command):
         self.machine.init.require(command)

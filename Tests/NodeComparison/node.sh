@@ -46,6 +46,8 @@ start_side_of_kubernetes() {
     start_kubernetes --allow-privileged --service-cluster-ip-range 10.0.0.0/24
     trap 'stop_kubernetes; remove_machine' EXIT
     start_controllers --kube-api-qps 500 --kube-api-burst 500 --controllers "$CONTROLLERS"
+    # The kubelet exits if its node is not registered within seconds.
+    until_true eval 'pgrep -x kubelet || start_kubelet; kubectl get csinode/node'
     quietly ctr -n k8s.io images import $D/image/second.tar
 }
 
