@@ -1,3 +1,4 @@
+import ControllerRuntime
 import Controllers
 import Core
 import KubernetesAPI
@@ -93,6 +94,14 @@ struct VolumeAttachmentTests {
         #expect(self.nodes(simulation) == ["n1"])
     }
 
+    @Test func aDiskThatIsWrittenIsNotSharedThroughAnotherVolume() {
+        var simulation = self.simulation()
+        self.bind("alias", to: "other", ["ReadOnlyMany"], &simulation)
+        self.run("one", on: "n1", &simulation)
+        self.run("two", on: "n2", claim: "other", &simulation)
+        #expect(self.nodes(simulation) == ["n1"])
+    }
+
     @Test func twoVolumesOfOneDiskAreOnOneNodeAtATime() {
         var simulation = self.simulation()
         self.bind("alias", to: "other", ["ReadWriteOnce"], &simulation)
@@ -105,6 +114,21 @@ struct VolumeAttachmentTests {
             simulation.settle()
             #expect(self.nodes(simulation) == [node])
         }
+    }
+
+    /// Keys are reconciled at the same time, each before the cache has the writes of the others.
+    @Test func oneKeyDecidesAboutADisk() {
+        var simulation = self.simulation()
+        self.bind("alias", to: "other", ["ReadWriteOnce"], &simulation)
+        self.run("one", on: "n1", &simulation)
+        self.run("two", on: "n2", claim: "other", &simulation)
+        for attachment in simulation.world.list(StorageV1.VolumeAttachment.self) {
+            simulation.remove(StorageV1.VolumeAttachment.resource, ObjectKey(attachment.metadata))
+        }
+        let writes = ["alias", "pv"].flatMap { name in
+            VolumeAttachmentController().reconcile(ObjectKey(name: name), simulation.world, now: simulation.now).writes
+        }
+        #expect(writes.count == 1)
     }
 
     @Test func aVolumeFollowsItsPods() {

@@ -46,82 +46,123 @@ package struct VolumeAttachmentController: Controller {
         }
     }
 
+    /// A pod, with the PersistentVolume by which it uses a disk.
+    private struct Use {
+        let pod: CoreV1.Pod
+        let volume: CoreV1.PersistentVolume
+
+        var isShared: Bool { self.volume.spec.accessModes.contains { $0 == .readWriteMany || $0 == .readOnlyMany } }
+
+        func failure(_ step: String, _ cause: String) -> EventNote {
+            let message = "\(step) for volume \"\(self.volume.metadata.name)\" \(cause)"
+            return EventNote(object: self.pod, type: .warning, reason: "FailedAttachVolume", message: message)
+        }
+
+        /// The pods of other namespaces are only counted, since their names are not this tenant's business.
+        func multiAttachFailure(holders: [CoreV1.Pod]) -> EventNote {
+            let names = holders.filter { $0.metadata.namespace == self.pod.metadata.namespace }.map(\.metadata.name)
+            var users: [String] = []
+            if !names.isEmpty { users.append("pod(s) " + names.sorted().joined(separator: ", ")) }
+            if holders.count > names.count {
+                users.append("\(holders.count - names.count) pod(s) in different namespaces")
+            }
+            let state =
+                users.isEmpty
+                ? "exclusively attached to one node and can't be attached to another"
+                : "used by " + users.joined(separator: " and ")
+            return self.failure("Multi-Attach error", "Volume is already \(state)")
+        }
+    }
+
     /// Makes the controller.
     package init() {}
 
     package var watches: [Watch<ObjectKey>] {
         [
-            .objects(CoreV1.PersistentVolume.self, indexes: [Self.byDisk]),
-            Watch(StorageV1.CSIDriver.resource) { change, world in
+            Self.watch(CoreV1.PersistentVolume.resource, indexes: [Self.byDisk]) { change, world in
+                // If the volume that stood for a disk has gone, the next one takes over.
+                let others = change.old.map { Self.volumes(ofDiskOf: CoreV1.PersistentVolume(underlying: $0), world) }
+                return [change.metadata.name] + (others ?? []).prefix(1).map(\.metadata.name)
+            },
+            Self.watch(StorageV1.CSIDriver.resource) { change, world in
                 let own = world.list(StorageV1.VolumeAttachment.self).filter {
                     $0.spec.attacher == change.metadata.name
                 }
-                return Self.volumes(of: own)
+                return own.compactMap(\.spec.source.persistentVolumeName)
             },
-            Watch(CoreV1.Node.resource) { change, world in
+            Self.watch(CoreV1.Node.resource) { change, world in
                 guard change.old.map(Hold.init) != change.new.map(Hold.init) else { return [] }
-                let name = change.metadata.name
-                return Self.volumes(of: world.list(StorageV1.VolumeAttachment.self, by: Self.byNode, name))
+                let own = world.list(StorageV1.VolumeAttachment.self, by: Self.byNode, change.metadata.name)
+                return own.compactMap(\.spec.source.persistentVolumeName)
             },
-            Watch(CoreV1.PersistentVolumeClaim.resource) { change, _ in
-                let claims = [change.old, change.new].compactMap { $0 }.map(CoreV1.PersistentVolumeClaim.init)
-                return Set(claims.map(\.spec.volumeName)).filter { !$0.isEmpty }.sorted().map { ObjectKey(name: $0) }
-            },
-            Watch(CoreV1.Pod.resource, indexes: [ClaimProtectionController.byClaim]) { change, world in
-                let pods = [change.old, change.new].compactMap { $0 }.map(CoreV1.Pod.init)
-                let names = Set(pods.flatMap(ClaimProtectionController.claims))
-                return names.sorted().compactMap { name in
-                    let key = ObjectKey(namespace: change.metadata.namespace, name: name)
-                    let volume = world.get(CoreV1.PersistentVolumeClaim.self, key)?.spec.volumeName ?? ""
-                    return volume.isEmpty ? nil : ObjectKey(name: volume)
+            Self.watch(CoreV1.PersistentVolumeClaim.resource) { change, _ in
+                [change.old, change.new].compactMap { $0 }.map {
+                    CoreV1.PersistentVolumeClaim(underlying: $0).spec.volumeName
                 }
             },
-            Watch(StorageV1.VolumeAttachment.resource, indexes: [Self.byVolume, Self.byNode]) { change, world in
+            Self.watch(CoreV1.Pod.resource, indexes: [ClaimProtectionController.byClaim]) { change, world in
+                let pods = [change.old, change.new].compactMap { $0 }.map(CoreV1.Pod.init)
+                return Set(pods.flatMap(ClaimProtectionController.claims)).compactMap { name in
+                    let key = ObjectKey(namespace: change.metadata.namespace, name: name)
+                    return world.get(CoreV1.PersistentVolumeClaim.self, key)?.spec.volumeName
+                }
+            },
+            Self.watch(StorageV1.VolumeAttachment.resource, indexes: [Self.byVolume, Self.byNode]) { change, _ in
                 let attachments = [change.old, change.new].compactMap { $0 }.map(StorageV1.VolumeAttachment.init)
-                let keys = Self.volumes(of: attachments)
-                let volumes = keys.compactMap { world.get(CoreV1.PersistentVolume.self, $0) }
-                return keys + volumes.flatMap { Self.aliases(of: $0, world) }.map { ObjectKey($0.metadata) }
+                return attachments.compactMap(\.spec.source.persistentVolumeName)
             },
         ]
     }
 
-    private static func volumes(of attachments: [StorageV1.VolumeAttachment]) -> [ObjectKey] {
-        Set(attachments.compactMap(\.spec.source.persistentVolumeName)).sorted().map { ObjectKey(name: $0) }
+    /// Returns a watch that enqueues the disks of some PersistentVolumes. Several of those may name one disk. The first
+    /// by name stands for it, since two keys could attach it to two nodes at the same moment.
+    private static func watch(
+        _ resource: GroupVersionResource,
+        indexes: [ObjectIndex] = [],
+        volumes: @escaping @Sendable (ObjectChange, borrowing World) -> [String]
+    ) -> Watch<ObjectKey> {
+        Watch(resource, indexes: indexes) { change, world in
+            Set(volumes(change, world)).subtracting([""]).sorted().map { name in
+                let volume = world.get(CoreV1.PersistentVolume.self, ObjectKey(name: name))
+                return ObjectKey(
+                    name: volume.flatMap { Self.volumes(ofDiskOf: $0, world).first }?.metadata.name ?? name
+                )
+            }
+        }
     }
 
     package func reconcile(_ key: ObjectKey, _ world: borrowing World, now: Instant) -> Reconciliation {
         var result = Reconciliation()
-        guard let volume = world.get(CoreV1.PersistentVolume.self, key), let source = Self.attacher(of: volume, world)
-        else {
-            for attachment in Self.attachments(of: [key.name], world) where !attachment.metadata.isDeleting {
+        let volumes = world.get(CoreV1.PersistentVolume.self, key).map { Self.volumes(ofDiskOf: $0, world) } ?? []
+        let names = volumes.isEmpty ? [key.name] : volumes.map(\.metadata.name)
+        // Another volume has come to stand for the disk since this key was enqueued.
+        guard names.first == key.name else { return result }
+        let present = Self.attachments(of: names, world)
+        guard let source = volumes.first.flatMap({ Self.attacher(of: $0, world) }) else {
+            for attachment in present where !attachment.metadata.isDeleting {
                 Self.detach(attachment, world, now: now, into: &result)
             }
             return result
         }
-        let volumes = [volume] + Self.aliases(of: volume, world)
-        let present = Self.attachments(of: volumes.map(\.metadata.name), world)
-        let standing = present.filter { !$0.metadata.isDeleting }
-        let pods = Dictionary(grouping: volumes.flatMap { Self.users(of: $0, world) }, by: \.spec.nodeName)
-        let ownPods = Dictionary(grouping: Self.users(of: volume, world), by: \.spec.nodeName)
-        for attachment in standing {
-            guard pods[attachment.spec.nodeName] != nil else {
+        let uses = volumes.flatMap { volume in Self.users(of: volume, world).map { Use(pod: $0, volume: volume) } }
+        let usesByNode = Dictionary(grouping: uses, by: \.pod.spec.nodeName)
+        for attachment in present where !attachment.metadata.isDeleting {
+            guard let waiting = usesByNode[attachment.spec.nodeName] else {
                 Self.detach(attachment, world, now: now, into: &result)
                 continue
             }
             guard !attachment.status.attached, let error = attachment.status.attachError else { continue }
-            let message = "AttachVolume.Attach failed for volume \"\(key.name)\" : \(error.message)"
-            result.events += Self.failures(of: ownPods[attachment.spec.nodeName] ?? [], message)
+            result.events += waiting.map { $0.failure("AttachVolume.Attach failed", ": \(error.message)") }
         }
         var attached = Set(present.map(\.spec.nodeName))
-        let isShared = volume.spec.accessModes.contains { $0 == .readWriteMany || $0 == .readOnlyMany }
-        for node in Set(ownPods.keys).subtracting(attached).sorted() {
+        for (node, waiting) in usesByNode.sorted(by: { $0.key < $1.key }) where !attached.contains(node) {
             // A volume that only one node may have goes to the next node once it is detached.
-            guard isShared || attached.isEmpty else {
-                let message = Self.multiAttachMessage(key.name, holders: attached.flatMap { pods[$0] ?? [] })
-                result.events += Self.failures(of: ownPods[node] ?? [], message)
+            let holders = attached.flatMap { usesByNode[$0] ?? [] }
+            guard let use = waiting.first, attached.isEmpty || (holders + waiting).allSatisfy(\.isShared) else {
+                result.events += waiting.map { $0.multiAttachFailure(holders: holders.map(\.pod)) }
                 continue
             }
-            result.writes.append(.create(Self.attachment(of: volume, source, to: node)).tolerating(.alreadyExists))
+            result.writes.append(.create(Self.attachment(of: use.volume, source, to: node)).tolerating(.alreadyExists))
             attached.insert(node)
         }
         return result
@@ -132,13 +173,14 @@ package struct VolumeAttachmentController: Controller {
         volume.spec.persistentVolumeSource.csi.map { HashName.volumeInUse(handle: $0.volumeHandle, driver: $0.driver) }
     }
 
-    /// The other PersistentVolumes of a volume's disk. They all share its attachments, and its limit of one node.
-    private static func aliases(of volume: CoreV1.PersistentVolume, _ world: borrowing World) -> [CoreV1
-        .PersistentVolume]
+    /// The PersistentVolumes that name the same disk as one, in the order of their names.
+    private static func volumes(ofDiskOf volume: CoreV1.PersistentVolume, _ world: borrowing World)
+        -> [CoreV1.PersistentVolume]
     {
-        guard let disk = Self.disk(of: volume) else { return [] }
-        let all = world.list(CoreV1.PersistentVolume.self, by: Self.byDisk, disk)
-        return all.filter { $0.metadata.name != volume.metadata.name }
+        guard let disk = Self.disk(of: volume) else { return [volume] }
+        return world.list(CoreV1.PersistentVolume.self, by: Self.byDisk, disk).sorted {
+            $0.metadata.name < $1.metadata.name
+        }
     }
 
     /// The attachments of some volumes, by name. Those that somebody else created are left alone.
@@ -175,16 +217,6 @@ package struct VolumeAttachmentController: Controller {
             let expected = HashName.volumeAttachment(handle: handle, driver: driver, node: node.metadata.name)
             return expected == attachment.metadata.name
         }
-    }
-
-    private static func multiAttachMessage(_ volume: String, holders: [CoreV1.Pod]) -> String {
-        let start = "Multi-Attach error for volume \"\(volume)\" Volume is already"
-        if holders.isEmpty { return "\(start) exclusively attached to one node and can't be attached to another" }
-        return "\(start) used by pod(s) " + holders.map(\.metadata.name).sorted().joined(separator: ", ")
-    }
-
-    private static func failures(of pods: [CoreV1.Pod], _ message: String) -> [EventNote] {
-        pods.map { EventNote(object: $0, type: .warning, reason: "FailedAttachVolume", message: message) }
     }
 
     /// The driver that attaches a volume, with its ID for the volume; nil if the volume needs no attaching.
