@@ -205,6 +205,19 @@ struct StatefulSetTests {
         #expect(self.claims(simulation).count == 3)
     }
 
+    @Test func aChangeToRetainSavesTheClaimsOfAnUnhealthySet() {
+        var simulation = self.simulation(whenScaled: "Retain", whenDeleted: "Delete")
+        simulation.change(CoreV1.Pod.self, ObjectKey(namespace: "default", name: "db-0")) { $0.status.conditions = [] }
+        simulation.change(AppsV1.StatefulSet.self, self.key) {
+            $0.spec.replicas = 1
+            $0.spec.persistentVolumeClaimRetentionPolicy?.whenDeleted = .retain
+        }
+        simulation.settle()
+        simulation.delete(AppsV1.StatefulSet.resource, self.key)
+        simulation.settle()
+        #expect(self.claims(simulation).count == 3)
+    }
+
     @Test func theStatusOfADeletedSetFollowsItsPods() {
         var simulation = self.simulation(self.set { $0.metadata.finalizers = ["example.org/busy"] })
         simulation.run()

@@ -16,7 +16,7 @@ struct ClaimRetention {
     }
 
     /// Returns the write that gives a PVC the owner that the policy calls for; nil if it has it or others manage it.
-    /// - Parameter isWanted: true if the pod's ordinal is within the set's replicas.
+    /// - Parameter isWanted: false for a surplus pod whose turn to go has come.
     func update(_ claim: CoreV1.PersistentVolumeClaim, of pod: CoreV1.Pod, isWanted: Bool) -> Write? {
         let references = claim.metadata.ownerReferences
         let own = references.filter { self.isSet($0) || Self.isPod($0, pod.metadata.name) }

@@ -43,36 +43,43 @@ struct StatefulPods {
 
     /// The next writes: one pod at a time, unless the set does not care about order.
     func step(_ claim: (ObjectKey) -> CoreV1.PersistentVolumeClaim?) -> [Write] {
-        self.retain(self.pods.keys.filter(self.wanted.contains).sorted(), claim) + self.scaleOrUpdate(claim)
+        let (writes, isWaiting) = self.keepWanted(claim)
+        let retained = self.retain(claim, isScalingDown: !isWaiting)
+        guard !isWaiting else { return retained + writes }
+        let changes = writes + self.removeSurplus()
+        // An ordered set is updated only when its surplus pods are gone.
+        let mayUpdate = changes.isEmpty && (!self.isOrdered || self.pods.keys.allSatisfy(self.wanted.contains))
+        return retained + (mayUpdate ? self.update() : changes)
     }
 
-    private func scaleOrUpdate(_ claim: (ObjectKey) -> CoreV1.PersistentVolumeClaim?) -> [Write] {
+    /// Returns the writes for the desired pods, and whether all else has to wait for one of those.
+    private func keepWanted(_ claim: (ObjectKey) -> CoreV1.PersistentVolumeClaim?) -> ([Write], isWaiting: Bool) {
         var writes: [Write] = []
         for number in self.wanted {
-            guard writes.count < Self.burstMax else { return writes }
+            guard writes.count < Self.burstMax else { return (writes, true) }
             guard let pod = self.pods[number] else {
                 writes += self.create(number, claim)
-                if self.isOrdered { return writes }
+                if self.isOrdered { return (writes, true) }
                 continue
             }
             if pod.status.hasTerminalPhase, pod.metadata.deletionTimestamp == nil {
                 writes.append(self.delete(pod))
-                if self.isOrdered { return writes }
+                if self.isOrdered { return (writes, true) }
                 continue
             }
             // A claim that is deleted before its pod runs would keep the pod Pending forever.
             if pod.isActive, pod.status.phase == .pending { writes += self.createClaims(number, claim) }
-            if self.isOrdered, !self.isAvailable(pod) { return writes }
+            if self.isOrdered, !self.isAvailable(pod) { return (writes, true) }
         }
-        let condemned = self.pods.keys.filter { !self.wanted.contains($0) }.sorted(by: >)
-        // Only now do these PVCs get their pods as owners. An eviction must not delete data while the set is unhealthy.
-        writes += self.retain(condemned, claim)
-        for number in condemned {
-            guard let pod = self.pods[number] else { continue }
-            if !pod.metadata.isDeleting, self.mayRemove(pod, ordinal: number) { writes.append(self.delete(pod)) }
-            if self.isOrdered { return writes }
+        return (writes, false)
+    }
+
+    /// Deletes the surplus pods, or in an ordered set the last of them.
+    private func removeSurplus() -> [Write] {
+        let surplus = self.pods.filter { !self.wanted.contains($0.key) }.sorted { $0.key > $1.key }
+        return surplus.prefix(self.isOrdered ? 1 : .max).compactMap { number, pod in
+            !pod.metadata.isDeleting && self.mayRemove(pod, ordinal: number) ? self.delete(pod) : nil
         }
-        return writes.isEmpty ? self.update() : writes
     }
 
     /// True if a surplus pod may go. An ordered set removes an unavailable pod only if it is the first such pod:
@@ -127,13 +134,16 @@ struct StatefulPods {
         }
     }
 
-    /// Sets the owners of some pods' PVCs by the retention policy.
-    private func retain(_ ordinals: [Int], _ claim: (ObjectKey) -> CoreV1.PersistentVolumeClaim?) -> [Write] {
+    /// Sets the owners of the pods' PVCs by the retention policy.
+    /// - Parameter isScalingDown: false while surplus pods have to wait. Their PVCs do not get them as owners until
+    ///   then, so that an eviction deletes no data of a set that is unhealthy.
+    private func retain(_ claim: (ObjectKey) -> CoreV1.PersistentVolumeClaim?, isScalingDown: Bool) -> [Write] {
         let retention = ClaimRetention(self.set)
-        return ordinals.flatMap { number -> [Write] in
-            guard let pod = self.pods[number] else { return [] }
-            let claims = StatefulIdentity(self.set, number: number).claims.compactMap { claim(ObjectKey($0.metadata)) }
-            return claims.compactMap { retention.update($0, of: pod, isWanted: self.wanted.contains(number)) }
+        return self.pods.sorted { $0.key < $1.key }.flatMap { number, pod in
+            StatefulIdentity(self.set, number: number).claims.compactMap { claim(ObjectKey($0.metadata)) }.compactMap {
+                let hasTurn = isScalingDown || ClaimRetention.isLeaving($0, podName: pod.metadata.name)
+                return retention.update($0, of: pod, isWanted: self.wanted.contains(number) || !hasTurn)
+            }
         }
     }
 
