@@ -45,9 +45,7 @@ import Wire
                 kubelet.pods.update(pod)
                 _ = try await kubelet.wait(for: pod) { $0.phase == "Running" }
                 try await eventually { try await kubelet.log(pod).contains("full") }
-                let manager = try Self.manager(kubelet)
-                var state = manager.begin()
-                await manager.look(&state)
+                #expect(try await Self.manager(kubelet).evictBeyondLimits(except: []) == [pod.metadata.uid])
                 let status = try await kubelet.wait(for: pod) { $0.phase == "Failed" }
                 #expect(status.reason == "Evicted")
                 #expect(status.message == "Usage of EmptyDir volume \"scratch\" exceeds the limit \"2Mi\". ")
@@ -68,9 +66,7 @@ import Wire
                 kubelet.pods.update(pod)
                 _ = try await kubelet.wait(for: pod) { $0.phase == "Running" }
                 try await eventually { try await kubelet.log(pod).contains("full") }
-                let manager = try Self.manager(kubelet)
-                var state = manager.begin()
-                await manager.look(&state)
+                #expect(try await Self.manager(kubelet).evictBeyondLimits(except: []) == [pod.metadata.uid])
                 let status = try await kubelet.wait(for: pod) { $0.phase == "Failed" }
                 #expect(status.reason == "Evicted")
                 let text = "Pod ephemeral local storage usage exceeds the total limit of containers 2Mi. "
@@ -94,9 +90,7 @@ import Wire
                 kubelet.pods.update(pod)
                 _ = try await kubelet.wait(for: pod) { $0.phase == "Running" }
                 try await eventually { try await kubelet.log(pod).contains("full") }
-                let manager = try Self.manager(kubelet)
-                var state = manager.begin()
-                await manager.look(&state)
+                #expect(try await Self.manager(kubelet).evictBeyondLimits(except: []) == [pod.metadata.uid])
                 let status = try await kubelet.wait(for: pod) { $0.phase == "Failed" }
                 #expect(status.reason == "Evicted")
                 try await kubelet.delete(pod)

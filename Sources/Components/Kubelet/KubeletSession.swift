@@ -195,6 +195,7 @@ final class KubeletSession: Sendable {
             recorder: self.cluster?.recorder
         )
         group.addLoop("eviction", timeout: .seconds(300)) { await eviction.run() }
+        group.addLoop("storage limits", timeout: .seconds(300)) { await eviction.enforceLimits() }
         group.addLoop("stuck pods") { await StuckPodReporter(context: self.context).run() }
         for source in self.shutdownSources {
             group.addPart("shutdown manager") {

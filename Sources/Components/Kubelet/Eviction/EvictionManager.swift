@@ -64,14 +64,9 @@ struct EvictionManager: Sendable {
         let shortage = state.machine.observe(usage, now: now)
         self.pressure.pressures = state.machine.pressures
         state.evicted = state.evicted.filter { !self.isOver(uid: $0) }
-        let beyondLimits = await self.evictBeyondLimits(except: state.evicted)
-        state.evicted.formUnion(beyondLimits)
         if let one = state.leaving, now < one.until, self.holdsResources(uid: one.uid) { return }
         state.leaving = nil
-        guard beyondLimits.isEmpty, let shortage, let victim = await self.relieve(shortage, except: state.evicted)
-        else {
-            return
-        }
+        guard let shortage, let victim = await self.relieve(shortage, except: state.evicted) else { return }
         state.evicted.insert(victim.uid)
         state.leaving = (victim.uid, now + victim.grace + Self.evictionTime)
     }
@@ -168,9 +163,20 @@ struct EvictionManager: Sendable {
 
     // MARK: Limits
 
+    /// Enforces the pods' own limits on storage until cancelled. This is a loop of its own, since a pod with very many
+    /// files takes long to measure, and must not hold up the relief of memory.
+    func enforceLimits() async {
+        var evicted: Set<String> = []
+        while !Task.isCancelled {
+            evicted = evicted.filter { !self.isOver(uid: $0) }
+            evicted.formUnion(await self.evictBeyondLimits(except: evicted))
+            try? await self.context.clock.tick(every: Self.interval)
+        }
+    }
+
     /// Evicts the pods that exceed their own local storage limits.
     /// - Returns: their UIDs.
-    private func evictBeyondLimits(except evicted: Set<String>) async -> [String] {
+    func evictBeyondLimits(except evicted: Set<String>) async -> [String] {
         let limited = self.pods.pods.filter { pod in
             StorageLimits.areSet(in: pod.spec) && !EvictionRanking.isCritical(pod)
                 && !self.isOver(uid: pod.metadata.uid) && !evicted.contains(pod.metadata.uid)
