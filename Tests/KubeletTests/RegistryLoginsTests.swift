@@ -41,6 +41,11 @@ struct RegistryLoginsTests {
         #expect(Self.logins(inSecret: "{").find(for: "nginx").isEmpty)
     }
 
+    @Test func aLoginUnderAnotherNameOfDockerHubIsTheLeastSpecific() {
+        let logins = Self.logins(inSecret: #"{"auths": {"https://index.docker.io/v1/": {"username": "ann"}}}"#)
+        #expect(logins.matches(for: "team/app").map(\.pattern) == [""])
+    }
+
     @Test func keysCountInAnyCase() {
         let secret = #"{"Auths": {"r.test": {"Username": "ann", "PASSWORD": "secret"}}}"#
         let logins = Self.logins(inSecret: secret).find(for: "r.test/app")

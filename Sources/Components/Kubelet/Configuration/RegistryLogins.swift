@@ -64,14 +64,15 @@ struct RegistryLogins: Sendable {
     /// Returns the credentials to try for an image, the most specific first.
     func find(for image: String) -> [CRI.AuthConfig] { self.matches(for: image).map(\.auth) }
 
-    /// Like `find`, with the text of each pattern. Of two such texts, the greater is the more specific.
+    /// Like `find`, with the text of each pattern. Of two such texts, the greater is the more specific. It is empty for
+    /// a login under one of Docker Hub's other names, which counts only if no pattern matches.
     func matches(for image: String) -> [(pattern: String, auth: CRI.AuthConfig)] {
         let repository = Self.repository(of: image)
-        var found = self.entries.filter { $0.pattern.matches(repository) }
+        var found = self.entries.filter { $0.pattern.matches(repository) }.map { ($0.pattern.text, $0.login) }
         if found.isEmpty, repository.hasPrefix("docker.io/") {
-            found = self.entries.filter { Self.hubHosts.contains($0.pattern.text) }
+            found = self.entries.filter { Self.hubHosts.contains($0.pattern.text) }.map { ("", $0.login) }
         }
-        return found.map { ($0.pattern.text, Self.auth(of: $0.login, host: Self.host(of: image))) }
+        return found.map { pattern, login in (pattern, Self.auth(of: login, host: Self.host(of: image))) }
     }
 
     /// The field `auth`, which is `username:password` in Base64, counts before the fields of those names.

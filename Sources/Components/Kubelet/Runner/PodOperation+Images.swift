@@ -131,12 +131,13 @@ extension PodOperation {
             let matches = GuardedWork(pod: self.pod).run { RegistryLogins(secret: secret).matches(for: image) }
             for (pattern, auth) in matches {
                 // A copy of the Secret has the same content, and a Secret whose password was changed the same identity.
-                let content = [auth.serverAddress, auth.username, auth.password, auth.auth, auth.identityToken]
+                let content = [auth.serverAddress, auth.username, auth.password, auth.identityToken]
                 let identity = "\(namespace)/\(reference.name)/\(secret.metadata.uid)"
                 let proofs = [HashName.sha256(content.joined(separator: "\n")), identity]
                 found.append((pattern, Credential(auth: auth, proofs: proofs)))
             }
         }
+        if found.contains(where: { !$0.pattern.isEmpty }) { found.removeAll(where: \.pattern.isEmpty) }
         return found.sorted { $0.pattern > $1.pattern }.map(\.credential)
     }
 }
