@@ -83,7 +83,9 @@ struct CorefileTests {
         #expect(
             reader.problems == [
                 "line 2: autopath @kubernetes is not supported", "line 4: tls_servername x is not supported",
-                "line 8: tls://192.0.2.9 is no address of a plain server", "line 10: .:5353 is no zone at port 53",
+                "line 8: tls://192.0.2.9 is ignored, since forward takes only /etc/resolv.conf and IP addresses "
+                    + "without TLS",
+                "line 10: .:5353 is ignored, since only zones at port 53 are served",
             ]
         )
         let names = ["a.corp.test", "a.private.test", "example.org"]

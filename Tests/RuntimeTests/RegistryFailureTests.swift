@@ -94,8 +94,8 @@ import Transport
         let basic = Answer(status: 401, headers: ["www-authenticate": "Basic realm=\"x\""])
         #expect(
             try await self.message(basic) == """
-                HOST/app:v1: the image does not exist, or the registry wants credentials: name a Secret with them in \
-                the pod's imagePullSecrets (401 Unauthorized)
+                HOST/app:v1: the image does not exist, or the registry wants credentials: the pod's \
+                imagePullSecrets have none for this registry (401 Unauthorized)
                 """
         )
         #expect(

@@ -47,7 +47,10 @@ struct CorefileReader {
             guard !server.block.isEmpty, parts.count == 1 || parts.count == 2 && parts[1] == "53",
                 !parts[0].contains("/"), !parts[0].contains("("), let zone = WireName(String(parts[0]))
             else {
-                self.passOver(CorefileDirective(line: server.line, words: [String(word)]), "is no zone at port 53")
+                self.passOver(
+                    CorefileDirective(line: server.line, words: [String(word)]),
+                    "is ignored, since only zones at port 53 are served"
+                )
                 return nil
             }
             guard !self.corefile.blocks.contains(where: { $0.zone == zone }) else {
@@ -104,7 +107,10 @@ struct CorefileReader {
             } else if let server = UpstreamServer(String(word.trimmingPrefix("dns://"))) {
                 route.servers.append(server)
             } else {
-                self.passOver(CorefileDirective(line: plugin.line, words: [word]), "is no address of a plain server")
+                self.passOver(
+                    CorefileDirective(line: plugin.line, words: [word]),
+                    "is ignored, since forward takes only /etc/resolv.conf and IP addresses without TLS"
+                )
             }
         }
         for option in plugin.block where !Self.needlessInForward.contains(option.name) {

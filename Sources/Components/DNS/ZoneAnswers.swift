@@ -37,7 +37,7 @@ struct ZoneAnswers: Sendable {
 
     private var seconds: UInt32 { self.settings.timeToLiveSeconds }
 
-    /// Returns the domain in which the answer for a name names hosts: the longest that holds the name, or else the first.
+    /// Returns the domain for the hosts in a name's answer: the longest that holds the name, or else the first.
     /// - Parameter domains: those under which the zone is served besides its own.
     func domain(for name: WireName, among domains: [WireName]) -> WireName {
         var longest = self.zone.domain

@@ -105,10 +105,10 @@ extension Investigation {
                     ": its registry wants a login, or has no such image. Name a Secret in imagePullSecrets"
                 return cause(.loginMissing, why, fix: login("NAME"))
             }
-            return cause(
-                .loginRefused,
-                ": its registry refuses the login of the Secret \(secret), or has no such image"
-            )
+            let why =
+                ": the Secret \(secret) has no login that its registry accepts, or there is no such image. Check the "
+                + "Secret's type, the registry's name and port in it, and the password"
+            return cause(.loginRefused, why)
         }
         return cause(.imageNotPulled, Self.guess(similar), fix: setImage)
     }

@@ -91,8 +91,8 @@ extension RegistryConnection {
     func denial(_ response: HTTPClientResponse) async -> RuntimeError {
         let text =
             self.credentials == nil
-            ? "the image does not exist, or the registry wants credentials: name a Secret with them in the pod's "
-                + "imagePullSecrets"
+            ? "the image does not exist, or the registry wants credentials: the pod's imagePullSecrets have none "
+                + "for this registry"
             : "the registry refuses the credentials of the pull secret, or they are not for this image"
         let reason = await Refusal(response).reason
         return RuntimeError(.failedPrecondition, "\(self.reference): \(text) (\(response.statusLine))\(reason)")
