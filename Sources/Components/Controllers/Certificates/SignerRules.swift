@@ -42,7 +42,7 @@ enum SignerRules {
         if !request.emailAddresses.isEmpty { return "Email subjectAltNames are not allowed" }
         if !request.ipAddresses.isEmpty { return "IP subjectAltNames are not allowed" }
         if request.hasOtherNames { return "URI subjectAltNames are not allowed" }
-        return Self.commonNameFault(request) ?? Self.kubeletFault(usages, purpose: .clientAuth)
+        return Self.commonNameFault(request) ?? Self.usageFault(usages, purpose: .clientAuth)
     }
 
     private static func kubeletServingFault(_ request: CertificateRequest, _ usages: [CertificatesV1.KeyUsage])
@@ -52,7 +52,7 @@ enum SignerRules {
         if request.dnsNames.isEmpty, request.ipAddresses.isEmpty { return "DNS or IP subjectAltName is required" }
         if !request.emailAddresses.isEmpty { return "Email subjectAltNames are not allowed" }
         if request.hasOtherNames { return "URI subjectAltNames are not allowed" }
-        return Self.kubeletFault(usages, purpose: .serverAuth) ?? Self.commonNameFault(request)
+        return Self.usageFault(usages, purpose: .serverAuth) ?? Self.commonNameFault(request)
     }
 
     private static func organizationFault(_ request: CertificateRequest) -> String? {
@@ -64,9 +64,9 @@ enum SignerRules {
     }
 
     /// A kubelet's certificate has its purpose and digital signatures, and may have key encipherment for an RSA key.
-    private static func kubeletFault(_ usages: [CertificatesV1.KeyUsage], purpose: CertificatesV1.KeyUsage) -> String? {
+    private static func usageFault(_ usages: [CertificatesV1.KeyUsage], purpose: CertificatesV1.KeyUsage) -> String? {
         let all: Set = [purpose, .digitalSignature, .keyEncipherment]
-        guard Set(usages + [.keyEncipherment]) != all else { return nil }
+        if Set(usages).union([.keyEncipherment]) == all { return nil }
         return "usages did not match [\(all.map(\.rawValue).sorted().joined(separator: " "))]"
     }
 

@@ -196,9 +196,9 @@ package struct CronJobController: Controller {
         }
     }
 
-    /// A Job that was suspended, as by a queue, starts later than it was made.
+    /// As in Kubernetes, a Job that has never started counts as the newest.
     private static func start(of job: BatchV1.Job) -> Instant {
-        (job.status.startTime ?? job.metadata.creationTimestamp).instant
+        job.status.startTime?.instant ?? Instant(nanosecondsSinceEpoch: .max)
     }
 
     private static func delete(_ job: BatchV1.Job, of cron: BatchV1.CronJob) -> Write {

@@ -114,7 +114,7 @@ final class ClaimManager: Sendable {
     private func prepare(_ wanted: ClaimRecord, for pod: String) async throws {
         let uid = wanted.reference.uid
         let records = self.records.withLock { $0 }
-        // After a pod was deleted by force, its claim can be made anew while drivers still know the old one by its name.
+        // After a pod was deleted by force, its claim can be made anew while drivers still have the old one.
         if let old = records.values.first(where: { $0.isPredecessor(of: wanted) })?.reference {
             throw OperationError(
                 "old ResourceClaim with same name \(old.name) and different UID \(old.uid) still exists"

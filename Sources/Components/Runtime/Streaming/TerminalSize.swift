@@ -19,7 +19,7 @@ struct TerminalSize: Hashable, Sendable {
         self.height = height
     }
 
-    /// Calls `body` for each size that arrives, skipping malformed documents.
+    /// Calls `body` for each size that arrives. What has arrived after a syntax error is dropped.
     static func forEach(in pipe: BytePipe, _ body: @Sendable (TerminalSize) async -> Void) async {
         var text: [UInt8] = []
         while let bytes = await pipe.next() {

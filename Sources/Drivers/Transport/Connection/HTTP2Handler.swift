@@ -384,7 +384,7 @@ final class HTTP2Handler: ChannelInboundHandler, ExchangeMailbox.Consumer {
         guard !head.isOversized else {
             // On a known stream, the oversized block is the request's trailers.
             guard self.streams[streamID.rawValue] == nil else { return self.session.reset(streamID, .protocolError) }
-            return self.refuseOversized(streamID, server, dropsBody: head.method == "HEAD")
+            return self.refuseOversized(streamID, server)
         }
         guard !head.method.isEmpty, !head.path.isEmpty || head.method == "CONNECT" else {
             return self.session.reset(streamID, .protocolError)
@@ -414,7 +414,7 @@ final class HTTP2Handler: ChannelInboundHandler, ExchangeMailbox.Consumer {
     private func addExchange(
         on streamID: HTTP2StreamID,
         _ server: ServerConnectionContext,
-        dropsBody: Bool
+        dropsBody: Bool = false
     ) -> Exchange {
         let exchange = Exchange(
             mailbox: self.mailbox,
@@ -428,10 +428,10 @@ final class HTTP2Handler: ChannelInboundHandler, ExchangeMailbox.Consumer {
     }
 
     /// Answers a head that is too long, with the words of Go's server; the other streams go on.
-    private func refuseOversized(_ streamID: HTTP2StreamID, _ server: ServerConnectionContext, dropsBody: Bool) {
+    private func refuseOversized(_ streamID: HTTP2StreamID, _ server: ServerConnectionContext) {
         let text = "<h1>HTTP Error 431</h1><p>Request Header Field(s) Too Large</p>"
         let head = HTTPResponseHead(status: 431, headers: ["content-type": "text/html; charset=utf-8"])
-        let exchange = self.addExchange(on: streamID, server, dropsBody: dropsBody)
+        let exchange = self.addExchange(on: streamID, server)
         exchange.discardInbound()
         try? exchange.send(response: head, body: ByteBuffer(string: text), trailers: nil)
     }

@@ -166,9 +166,10 @@ final class APIRouter: Sendable {
         guard decision.isAllowed else {
             throw question.forbidden(decision.reason)
         }
-        if let response = try await self.history.respond(request) { return response }
+        let isRoutable = !request.info.hasEmptySegment
+        if isRoutable, let response = try await self.history.respond(request) { return response }
         if let response = await self.aggregated?.respond(request) { return response }
-        guard !request.info.hasEmptySegment else { return try Self.missing(request.info) }
+        guard isRoutable else { return try Self.missing(request.info) }
         if request.info.isResourceRequest {
             let info = request.info
             let name = GroupVersionResource(group: info.group, version: info.version, resource: info.resource)

@@ -38,8 +38,9 @@ enum ConnectionOptions {
         case .bool: return .bool(text != "0" && text.lowercased() != "false")
         case .int32:
             // The only numbers among the options are ports.
-            guard let number = UInt16(text) else {
-                let cause = UInt64(text) == nil ? "invalid syntax" : "value out of range"
+            let isNumber = !text.isEmpty && text.utf8.allSatisfy((UInt8(ascii: "0")...UInt8(ascii: "9")).contains)
+            guard isNumber, let number = UInt16(text) else {
+                let cause = isNumber ? "value out of range" : "invalid syntax"
                 throw StatusError.badRequest(
                     "cannot convert to []int32: strconv.ParseUint: parsing \(GoSyntax.quoted(text)): \(cause)"
                 )
