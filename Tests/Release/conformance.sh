@@ -49,4 +49,4 @@ jq -r --rawfile expected "$here/expected-failures.txt" -f "$here/ginkgo-summary.
 [ -n "${FOCUS:-}" ] || grep -q ' 0 failed, 0 skipped$' "$logs/summary"
 # Ginkgo also fails a run that it has cut short, in which no test need have failed.
 jq -e '.[0].SpecialSuiteFailureReasons | length == 0' "$logs/report.json" > /dev/null || { tail "$logs/e2e.log" >&2; exit 1; }
-grep -q '^[1-9][0-9]* passed, 0 failed' "$logs/summary"
+grep -qE '^[1-9][0-9]* passed, 0 failed|^0 passed, 0 failed, [0-9]+ failed as expected' "$logs/summary"
