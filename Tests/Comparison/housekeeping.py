@@ -125,4 +125,7 @@ class Housekeeping(History):
         text = re.sub(UID_OF + r"(\w+)/(\w+)", uid, json.dumps(body))
         text = re.sub(REQUEST_OF + '([^"]+)', lambda match: signing_request(match[1]), text)
         is_creation = method == "POST" and "/" not in name
+        # A quota would count a creation that fails until its next periodic count.
+        if is_creation and self.request("GET", path_of(kind, f"seed-{seed}", name)).status == 200:
+            return
         self.request(method, path_of(kind, f"seed-{seed}", None if is_creation else name), json.loads(text))

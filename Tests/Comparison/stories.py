@@ -185,7 +185,7 @@ class Story(Generator):
 
         def user(name):
             first = [[container("i")], [{**container("i"), "restartPolicy": "Always"}]]
-            more = self.maybe(0.3, initContainers=first, activeDeadlineSeconds=[3600], nodeName=["node-a"])
+            more = self.maybe(0.3, initContainers=first, activeDeadlineSeconds=[3600])
             return create("Pod", name, self.held(), spec={"containers": [*map(container, self.some(["a", "b"], 1))], **more})
 
         def hard(names):
@@ -205,7 +205,8 @@ class Story(Generator):
         quota = create("ResourceQuota", "q", spec={"hard": hard(names), "scopes": [scope] if scope else []})
         changes = [delete(kind, name) for _, kind, name, _ in objects] + [patch("ResourceQuota", "q", spec={"hard": hard(names)})]
         changes += [patch("Service", "s", spec={"type": "ClusterIP"}), patch("Pod", "p", spec={"activeDeadlineSeconds": 1800})]
-        return [*self.some(objects, 2), quota], objects + changes + self.pod_changes()
+        changes += [patch("Pod", "p/status", status={"phase": "Succeeded"}), release("Pod", "p")]
+        return [*self.some(objects, 2), quota], objects + changes
 
     def cron_jobs(self):
         # Since another controller is said to manage these Jobs, the test can end them.
