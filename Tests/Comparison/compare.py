@@ -11,6 +11,7 @@ import json
 import lzma
 import os
 import pathlib
+import signal
 import sys
 
 HERE = pathlib.Path(__file__).resolve().parent
@@ -43,7 +44,8 @@ def parse_options():
     parser.add_argument("--originals", metavar="DIRECTORY", help="the programs that answer what has not been recorded")
     parser.add_argument("--answers", metavar="DIRECTORY", type=pathlib.Path, default=HERE / "Answers",
                         help="where the original's answers are recorded")
-    parser.add_argument("--martlet", default=os.environ.get("MARTLET_PROGRAM", ROOT / ".build/debug/martlet"))
+    parser.add_argument("--martlet", default=os.environ.get("MARTLET_PROGRAM", ROOT / ".build/debug/martlet"),
+                        metavar="FILE", help="the program to compare; by default $MARTLET_PROGRAM, or the debug build")
     parser.add_argument("--show", action="store_true", help="only print the inputs")
     return parser.parse_args()
 
@@ -68,6 +70,10 @@ class Recording:
         self.entries.update({seed: {"input": self.digest(inputs[seed]), "answers": answers[seed]} for seed in inputs})
         self.file.parent.mkdir(parents=True, exist_ok=True)
         self.file.write_bytes(lzma.compress(json.dumps(dict(sorted(self.entries.items())), indent=0).encode()))
+
+
+def is_program(path):
+    return os.path.isfile(path) and os.access(path, os.X_OK)
 
 
 def ask(side, inputs, programs=""):
@@ -104,6 +110,8 @@ def compare(options):
     seeds = parse_seeds(options.seeds) or sorted(recording.entries)
     if not seeds:
         sys.exit(f"{recording.file} has no answers: name some seeds, and the programs with --originals.")
+    if not options.show and not is_program(options.martlet):
+        sys.exit(f"{options.martlet} is not a program: build Martlet, or name it with --martlet.")
     tally = collections.Counter()
     for _, batch in itertools.groupby(seeds, lambda seed: seed // subject.batch_size):
         inputs = {seed: subject.input_of(seed) for seed in batch}
@@ -113,6 +121,8 @@ def compare(options):
         if unknown := {seed: value for seed, value in inputs.items() if recording.answers(seed, value) is None}:
             if not options.originals:
                 sys.exit(f"{recording.file} has no answers for seed {min(unknown)}: name the programs with --originals.")
+            if missing := [name for name in subject.originals if not is_program(os.path.join(options.originals, name))]:
+                sys.exit(f"The directory {options.originals} lacks {' and '.join(missing)}, which seed {min(unknown)} needs.")
             recording.add(unknown, ask(subject("original"), unknown, os.path.realpath(options.originals)))
         compare_batch(options.subject, inputs, {seed: recording.answers(seed, inputs[seed]) for seed in inputs}, tally)
     if not options.show:
@@ -125,6 +135,8 @@ def main():
     options = parse_options()
     if options.subject == "guide":
         return print(allowed.guide_page(), end="")
+    # End as on Ctrl-C, so that the machine is removed.
+    signal.signal(signal.SIGTERM, signal.default_int_handler)
     prepare_environment(options.martlet)
     compare(options)
 

@@ -50,6 +50,7 @@ def seed_of(value):
 class History(Subject):
     """An input has a list of `steps`. The answers are the outlines of the objects when all has come to rest after each."""
 
+    originals = ["kube-apiserver", "kube-controller-manager"]
     batch_size = 250
     # The kinds that are looked at.
     kinds = []

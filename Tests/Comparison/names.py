@@ -224,6 +224,8 @@ def lifetimes(response):
 class Names(Subject):
     """Both servers watch the API server of a Martlet cluster."""
 
+    originals = ["coredns"]
+
     @classmethod
     def input_of(cls, seed):
         zone = Zone(seed)

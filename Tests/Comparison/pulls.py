@@ -169,6 +169,9 @@ class Registry(http.server.BaseHTTPRequestHandler):
 
 
 class Pulls(Subject):
+    # containerd is taken from the PATH.
+    originals = []
+
     @classmethod
     def input_of(cls, seed):
         return habits_of(seed, HABITS)

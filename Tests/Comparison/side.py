@@ -7,6 +7,7 @@ import http.client
 import json
 import os
 import pathlib
+import re
 import ssl
 import sys
 import time
@@ -25,8 +26,14 @@ class Response(typing.NamedTuple):
 
 def parse_seeds(texts):
     """Reads seeds and ranges of them, such as `7` and `0-499`."""
-    ranges = [[int(number) for number in text.split("-")] for text in texts]
-    return sorted({seed for ends in ranges for seed in range(ends[0], ends[-1] + 1)})
+    seeds = set()
+    for text in texts:
+        ends = re.fullmatch(r"([0-9]+)(?:-([0-9]+))?", text)
+        named = ends and range(int(ends[1]), int(ends[2] or ends[1]) + 1)
+        if not named:
+            sys.exit(f"`{text}` is neither a seed nor a rising range: write seeds as in `7 10-19`.")
+        seeds.update(named)
+    return sorted(seeds)
 
 
 def prepare_environment(martlet):
@@ -132,6 +139,8 @@ class Side:
 class Subject(Side):
     """A part of Martlet that stands in for a known program. `compare.py` lists the subclasses."""
 
+    # The programs that the directory of the originals must hold.
+    originals = ["kube-apiserver"]
     # The number of seeds that one start of a side serves.
     batch_size = 500
     # On Martlet's side, `is_right(seed, prefix, answers)` judges the answers to the questions with that beginning.
@@ -154,6 +163,7 @@ class NodeSubject(Subject):
     There is no scheduler beside the kubelet, so `create_pod` names the node.
     """
 
+    originals = ["kube-apiserver", "kubelet"]
     # This image has all of busybox's programs in /bin, and sleeps by default.
     image = "martlet.local/actor:1"
     # Further flags for the original.
