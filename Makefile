@@ -286,7 +286,7 @@ test-cluster-run: build ## Run RUNS commands in clusters of their own, eight at 
 	$(call install,jq procps)
 	$(SUDO) Tests/Release/cluster-run.sh $(CURRENT_PROGRAM) $(RUNS)
 
-compare: test-deps build ## Compare the part SUBJECT (controllers, credentials, dns, housekeeping, patches, pulls, requests, streams, usage, webhooks) with its original in ORIGINALS=directory; SEEDS=0-499.
+compare: test-deps build ## Compare the part SUBJECT (see Tests/Comparison/README.md) with its original in ORIGINALS=directory; SEEDS=0-499.
 	$(SUDO) Tests/Comparison/compare.py $(SUBJECT) $(if $(filter command,$(origin SEEDS)),$(SEEDS),0-499) \
 	    --martlet $(CURRENT_PROGRAM) --originals '$(or $(ORIGINALS),.)' --answers .build/answers
 

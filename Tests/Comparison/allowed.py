@@ -31,5 +31,5 @@ def guide_page():
         lines.append(f"## {subject['title']}\n\n{textwrap.fill(subject['compared'], 120)}\n")
         reasons = dict.fromkeys(difference["reason"] for difference in subject.get("differences", []))
         items = [textwrap.fill(f"- {reason}", 120, subsequent_indent="  ", break_on_hyphens=False) for reason in reasons]
-        lines += ["\n".join(items) + "\n"] * bool(items)
+        lines.append("\n".join(items or ["No differences are intended."]) + "\n")
     return "\n".join(lines)
