@@ -163,7 +163,7 @@ class NodeSubject(Subject):
     There is no scheduler beside the kubelet, so `create_pod` names the node.
     """
 
-    originals = ["kube-apiserver", "kubelet"]
+    originals = ["kube-apiserver", "kube-controller-manager", "kubelet"]
     # This image has all of busybox's programs in /bin, and sleeps by default.
     image = "martlet.local/actor:1"
     # Further flags for the original.
