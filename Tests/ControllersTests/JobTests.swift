@@ -158,6 +158,22 @@ struct JobTests {
         #expect(try self.status(simulation).startTime?.instant == simulation.now)
     }
 
+    @Test func aWorkQueueThatIsSuspendedAfterASuccessCompletes() throws {
+        var simulation = self.simulation(
+            self.job {
+                $0.spec.completions = nil
+                $0.spec.parallelism = 2
+            }
+        )
+        let pod = try #require(simulation.world.list(CoreV1.Pod.self).first)
+        simulation.change(CoreV1.Pod.self, ObjectKey(pod.metadata)) { $0.status.phase = .succeeded }
+        simulation.settle()
+        simulation.change(BatchV1.Job.self, self.key) { $0.spec.suspend = true }
+        simulation.run()
+        #expect(try self.status(simulation).conditions.map(\.type) == [.successCriteriaMet, .complete])
+        #expect(try self.status(simulation).startTime != nil)
+    }
+
     @Test func finishedJobGoesAfterItsTime() throws {
         var simulation = self.simulation(self.job { $0.spec.ttlSecondsAfterFinished = 60 })
         self.end(&simulation, "Succeeded")

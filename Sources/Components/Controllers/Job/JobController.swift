@@ -33,18 +33,24 @@ package struct JobController: Controller {
     static func isForeign(_ job: BatchV1.Job) -> Bool { job.spec.managedBy ?? Self.manager != Self.manager }
 
     package func reconcile(_ key: ObjectKey, _ world: borrowing World, now: Instant) -> Reconciliation {
-        guard let job = world.get(BatchV1.Job.self, key), Self.isTracked(job), !Self.isForeign(job),
+        guard let job = world.get(BatchV1.Job.self, key), job.status.end == nil, !Self.isForeign(job),
             let selector = try? LabelSelector(job.spec.selector), !selector.isEverything
         else { return Reconciliation() }
         let claim = Claim<CoreV1.Pod>(
             by: job,
             selector: selector,
-            canAdopt: true,
+            canAdopt: !job.metadata.isDeleting,
             finalizer: JobLabels.finalizer,
             world
         )
         guard claim.writes.isEmpty else { return Reconciliation(claim.writes) }
         let pods = JobPods(claim.owned, of: job)
+        // While the garbage collector deletes the Job's pods, only its status follows them.
+        guard !job.metadata.isDeleting else {
+            var updated = job
+            pods.count(into: &updated.status)
+            return Reconciliation(updated == job ? [] : [.updateStatus(updated).tolerating(.notFound)])
+        }
         // A namespace's Jobs are deleted only after its pods, so a pod that waited for its replacement would block it.
         if world.isTerminating(namespace: key.namespace) {
             return Reconciliation(pods.held.map(Write.releaseFromJob))

@@ -142,7 +142,9 @@ struct JobPass {
         let wasSuspended = self.job.status.conditions.contains { $0.type == .suspended && $0.status == .true }
         if self.isSuspended {
             self.dismiss(self.pods.active)
-            guard !wasSuspended else { return }
+            // A Job without `completions` is complete once it has a success and no active pod.
+            let willComplete = self.job.spec.completions == nil && self.succeeded > 0
+            guard !wasSuspended, !willComplete else { return }
             self.updated.status.startTime = nil
             self.updated.status.set(
                 .suspended,
@@ -209,9 +211,7 @@ struct JobPass {
             self.updated.status.completedIndexes = self.completedIndexes.text
             self.updated.status.failedIndexes = self.failedIndexes?.text
         }
-        self.updated.status.active = Int32(self.pods.active.count)
-        self.updated.status.ready = Int32(self.pods.ready)
-        self.updated.status.terminating = Int32(self.pods.terminating.count)
+        self.pods.count(into: &self.updated.status)
         let isCounted = self.pods.held.isEmpty && self.noted.succeeded.isEmpty && self.noted.failed.isEmpty
         if let outcome, isCounted, self.pods.active.isEmpty, self.pods.terminating.isEmpty { self.end(outcome) }
         if releases.isEmpty, self.deletions.isEmpty, !self.creations.isEmpty { return self.createBeforeStatus() }

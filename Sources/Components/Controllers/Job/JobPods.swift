@@ -28,9 +28,14 @@ struct JobPods {
         self.indexCount = job.spec.completionMode == .indexed ? Int(job.spec.completions ?? 0) : nil
     }
 
-    var ready: Int { self.active.count(where: \.isReady) }
-
     var terminating: [CoreV1.Pod] { self.all.filter(\.isTerminating) }
+
+    /// Sets the numbers of the pods that have not ended.
+    func count(into status: inout BatchV1.JobStatus) {
+        status.active = Int32(self.active.count)
+        status.ready = Int32(self.active.count(where: \.isReady))
+        status.terminating = Int32(self.terminating.count)
+    }
 
     func isHeld(_ uid: String) -> Bool { self.heldUIDs.contains(uid) }
 
