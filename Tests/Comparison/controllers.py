@@ -128,7 +128,8 @@ class Controllers(History):
             self.request("DELETE", path_of(kind, namespace, "w"), {"propagationPolicy": step})
         elif step == "finish":
             for pod in [pod for pod in pods if "deletionTimestamp" in pod["metadata"]]:
-                if pod["status"]["phase"] in ["Pending", "Running"]:
+                # Without a finalizer, the pod would be gone too soon for every controller to see its failure.
+                if pod["status"]["phase"] in ["Pending", "Running"] and "finalizers" in pod["metadata"]:
                     self.report(pod, "Failed")
                 self.request("DELETE", path(pod), {"gracePeriodSeconds": 0})
         elif step in ["ready-all", "ready-one"]:
@@ -137,8 +138,12 @@ class Controllers(History):
         elif step == "unready-one" and ready:
             self.report(ready[0], "Running")
         elif step in ["fail-one", "succeed-one"] and live:
+            # Kubernetes' endpoints notice the end of a pod only if that has been ready, or is replaced.
+            if kind == "Job" and live[0]["status"]["phase"] == "Running":
+                self.report(live[0], "Running", is_pod_ready=True)
             self.report(live[0], "Failed" if step == "fail-one" else "Succeeded")
         elif step == "delete-one" and live:
             self.request("DELETE", path(live[0]))
-        elif step == "relabel-one" and live:
+        elif step == "relabel-one" and live and kind != "Job":
+            # A Job would keep that pod, and choose at random between it and the others.
             self.request("PATCH", path(live[0]), {"metadata": {"labels": {"app": None}}})

@@ -52,8 +52,10 @@ def signing_request(text):
 
 @functools.cache
 def described(certificate):
+    """Returns the subject's parts and the extensions in one order, without the usage that Martlet gives every key."""
     extensions = "keyUsage,extendedKeyUsage,basicConstraints,subjectAltName"
-    return openssl("x509", "-noout", "-subject", "-ext", extensions, given=base64.b64decode(certificate)).decode()
+    text = openssl("x509", "-noout", "-subject", "-ext", extensions, given=base64.b64decode(certificate)).decode()
+    return sorted({part.strip() for part in re.split(r"subject=|[,\n]", text)} - {"", "Key Encipherment"})
 
 
 def outline(kind, value):
