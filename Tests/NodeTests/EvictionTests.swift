@@ -116,6 +116,39 @@ import Wire
         }
     }
 
+    @Test func aFullDiskCostsThePodBeyondItsLimitAndNoLargerOne() async throws {
+        try await RuntimeFixture.run { runtime in
+            try await runtime.importBusybox()
+            let threshold = [
+                EvictionThreshold(signal: .nodeFSAvailable, value: .amount(Quantity(1000 << 40, format: .binarySI)))
+            ]
+            try await KubeletFixture.run(
+                runtime,
+                KubeletFixture.Cluster(),
+                configure: { $0.evictionThresholds = threshold }
+            ) { kubelet in
+                let large = kubelet.pod("large", "dd if=/dev/zero of=/f bs=1M count=9; echo full; sleep 600")
+                let greedy = kubelet.pod("greedy", "dd if=/dev/zero of=/f bs=1M count=3; echo full; sleep 600") {
+                    $0.spec.containers[0].resources.limits = [
+                        "ephemeral-storage": Resource.Quantity { $0.string = "2Mi" }
+                    ]
+                }
+                for pod in [large, greedy] {
+                    kubelet.pods.update(pod)
+                    _ = try await kubelet.wait(for: pod) { $0.phase == "Running" }
+                    try await eventually { try await kubelet.log(pod).contains("full") }
+                }
+                let manager = try Self.manager(kubelet)
+                var state = manager.begin()
+                await manager.look(&state)
+                #expect(state.evicted == [greedy.metadata.uid])
+                let status = try await kubelet.wait(for: greedy) { $0.phase == "Failed" }
+                #expect(!status.conditions.contains { $0.type == "DisruptionTarget" })
+                for pod in [large, greedy] { try await kubelet.delete(pod) }
+            }
+        }
+    }
+
     @Test func aShortNodeEvictsItsGreediestPodAndRefusesNewOnes() async throws {
         try await RuntimeFixture.run { runtime in
             try await runtime.importBusybox()

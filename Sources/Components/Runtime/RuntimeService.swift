@@ -61,6 +61,7 @@ package final class RuntimeService: Sendable {
             group.addLoop("network repair", timeout: LoopTable.longTimeout) {
                 await self.engine.networks.keepAttached()
             }
+            group.addPart("layer sizes") { await self.engine.collector.layers.run() }
             group.addPart("file cleanup") { await self.engine.recovery.keepClean() }
             if let events { group.addPart("event server") { try await events.run() } }
             try await group.next()

@@ -113,17 +113,21 @@ struct EvictionManager: Sendable {
     ) async -> (uid: String, grace: Duration)? {
         let resource = shortage.resource
         self.announce("Attempting to reclaim \(resource)")
-        if shortage.threshold.signal.pressure == .disk {
+        let reader = PodUsageReader(context: self.context)
+        let isDisk = shortage.threshold.signal.pressure == .disk
+        if isDisk {
             await self.removeGarbage()
             let threshold = shortage.threshold
             let reading = await self.nodeUsage(imageFS: self.images.mountPoint()).readings[threshold.signal]
             guard let reading, threshold.isMet(by: reading) else { return nil }
+            await reader.awaitLayers()
         }
         let all = self.pods.pods.filter { !evicted.contains($0.metadata.uid) }
-        let usage = await PodUsageReader(context: self.context).read(
-            all,
-            withFiles: shortage.threshold.signal.pressure == .disk
-        )
+        let usage = await reader.read(all, withFiles: isDisk)
+        // A pod that has filled the disk beyond its own limits goes for that reason, and nobody else for it.
+        if isDisk, let uid = self.evictBeyondLimits(all.filter(self.isLimited), usage).first {
+            return (uid, Self.immediateGrace)
+        }
         guard let victim = EvictionRanking(resource: resource, usage: usage).ranked(all).first else {
             self.context.logger.warning(
                 "eviction threshold met, but no pod can be evicted",
@@ -177,12 +181,17 @@ struct EvictionManager: Sendable {
     /// Evicts the pods that exceed their own local storage limits.
     /// - Returns: their UIDs.
     func evictBeyondLimits(except evicted: Set<String>) async -> [String] {
-        let limited = self.pods.pods.filter { pod in
-            StorageLimits.areSet(in: pod.spec) && !EvictionRanking.isCritical(pod)
-                && !self.isOver(uid: pod.metadata.uid) && !evicted.contains(pod.metadata.uid)
-        }
+        let limited = self.pods.pods.filter { self.isLimited($0) && !evicted.contains($0.metadata.uid) }
         guard !limited.isEmpty else { return [] }
         let usage = await PodUsageReader(context: self.context).read(limited, withFiles: true)
+        return self.evictBeyondLimits(limited, usage)
+    }
+
+    private func isLimited(_ pod: CoreV1.Pod) -> Bool {
+        StorageLimits.areSet(in: pod.spec) && !EvictionRanking.isCritical(pod) && !self.isOver(uid: pod.metadata.uid)
+    }
+
+    private func evictBeyondLimits(_ limited: [CoreV1.Pod], _ usage: [String: PodUsage]) -> [String] {
         var uids: [String] = []
         for pod in limited {
             let used = usage[pod.metadata.uid] ?? PodUsage()

@@ -7,6 +7,19 @@ struct PodUsageReader: Sendable {
 
     /// The time for which eviction waits for a pod whose files do not answer.
     private static let timeout = Duration.seconds(5)
+    /// The age up to which the size of a writable layer is good enough to choose a victim.
+    private static let layerAgeMax = Duration.seconds(60)
+
+    /// Waits, for about a minute at most, until the runtime has measured all writable layers. It answers without those
+    /// that take long, and the pod with the most files would then seem to have none.
+    func awaitLayers() async {
+        let oldest = (self.context.clock.now() - Self.layerAgeMax).nanosecondsSinceEpoch
+        for _ in 0..<12 {
+            let all = (try? await self.context.cri.listContainerStats()) ?? []
+            if all.allSatisfy({ $0.writableLayer.timestamp >= oldest }) { return }
+            try? await self.context.clock.sleep(for: .seconds(1))
+        }
+    }
 
     /// The runtime's usage stats for all pods, by UID. `withFiles` adds their files on the node's disk, which requires
     /// a directory walk.

@@ -1,12 +1,32 @@
 internal import Core
 internal import Linux
-internal import Synchronization
 
 /// The stats and metrics of containers and pods, read from cgroups, writable layers and network interfaces.
 struct StatsCollector: Sendable {
     let context: RuntimeContext
     let records: RecordStore
-    private let layers = WritableLayers()
+    let layers: WritableLayers
+
+    init(context: RuntimeContext, records: RecordStore) {
+        self.context = context
+        self.records = records
+        self.layers = WritableLayers(clock: context.clock)
+    }
+
+    /// Measures the writable layers of some containers, for the stats that follow.
+    func measureLayers(of containers: [ContainerRecord]) async {
+        await self.layers.refresh(containers.map(self.layer))
+    }
+
+    /// Measures the writable layers of some pods' running containers, for the stats that follow.
+    func measureLayers(of pods: [SandboxRecord]) async {
+        let containers = pods.flatMap { self.records.containers(ofSandbox: $0.id) }
+        await self.measureLayers(of: containers.filter { $0.state == .running })
+    }
+
+    private func layer(of record: ContainerRecord) -> WritableLayers.Layer {
+        WritableLayers.Layer(directory: self.context.paths.containerFiles(record.id) + "/upper", pod: record.sandboxID)
+    }
 
     /// The stats of a container, from its control group and its layer. Blocking.
     func stats(of record: ContainerRecord) -> CRI.ContainerStats {
@@ -14,7 +34,7 @@ struct StatsCollector: Sendable {
         let usage = CgroupUsage(group: record.cgroup, layout: self.context.host.cgroups)
         let config = record.config
         let files = self.context.paths.containerFiles(record.id)
-        let layer = self.layers.usage(of: files + "/upper", now: self.context.clock.steady())
+        let layer = self.layers[self.layer(of: record)]
         return CRI.ContainerStats {
             $0.attributes = CRI.ContainerAttributes {
                 $0.id = record.id
@@ -28,10 +48,11 @@ struct StatsCollector: Sendable {
             if let psi = self.pressure(.memory, of: record.cgroup) { $0.memory.psi = psi }
             if let psi = self.pressure(.io, of: record.cgroup) { $0.io = Self.io(psi, time) }
             $0.writableLayer = CRI.FilesystemUsage {
-                $0.timestamp = time
+                // As with containerd, a layer that has not been measured yet has no time and no usage.
+                $0.timestamp = layer?.time.nanosecondsSinceEpoch ?? 0
                 $0.fsId = CRI.FilesystemIdentifier { $0.mountpoint = files }
-                $0.usedBytes = Self.value(UInt64(clamping: layer.bytes))
-                $0.inodesUsed = Self.value(UInt64(clamping: layer.inodes))
+                $0.usedBytes = Self.value(UInt64(clamping: layer?.usage.bytes ?? 0))
+                $0.inodesUsed = Self.value(UInt64(clamping: layer?.usage.inodes ?? 0))
             }
         }
     }
@@ -169,35 +190,4 @@ struct StatsCollector: Sendable {
     }
 
     private static func value(_ number: UInt64) -> CRI.UInt64Value { CRI.UInt64Value { $0.value = number } }
-}
-
-extension StatsCollector {
-    /// The disk usage of containers' writable layers. A layer may hold any number of files, so it is walked at most
-    /// once in ten seconds, however often it is queried.
-    ///
-    /// State: `Mutex`.
-    private final class WritableLayers: Sendable {
-        private struct Measure {
-            var at: Instant
-            var usage: DirectoryUsage
-        }
-
-        private static let ageMax = Duration.seconds(10)
-
-        private let measures = Mutex<[String: Measure]>([:])
-
-        /// The usage of a directory. Blocking.
-        func usage(of directory: String, now: Instant) -> DirectoryUsage {
-            if let known = self.measures.withLock({ $0[directory] }), now - known.at < Self.ageMax {
-                return known.usage
-            }
-            let usage = DirectoryUsage.of(directory)
-            self.measures.withLock { measures in
-                // Dropping expired entries also drops those of removed containers.
-                for (key, measure) in measures where now - measure.at >= Self.ageMax { measures[key] = nil }
-                measures[directory] = Measure(at: now, usage: usage)
-            }
-            return usage
-        }
-    }
 }

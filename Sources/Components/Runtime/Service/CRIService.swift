@@ -183,6 +183,7 @@ struct CRIService: Sendable {
         let engine = self.engine
         router.register(Methods.containerStats) { request, _ in
             let record = try Self.container(engine, request.containerId)
+            await engine.collector.measureLayers(of: [record])
             let stats = try await BlockingWork.run { engine.collector.stats(of: record) }
             return CRI.ContainerStatsResponse { $0.stats = stats }
         }
@@ -192,6 +193,7 @@ struct CRIService: Sendable {
                 record.state == .running && record.id.hasPrefix(filter.id)
                     && record.sandboxID.hasPrefix(filter.podSandboxId)
             }
+            await engine.collector.measureLayers(of: records)
             let stats = try await BlockingWork.run { records.map(engine.collector.stats) }
             return CRI.ListContainerStatsResponse { $0.stats = stats }
         }
@@ -200,6 +202,7 @@ struct CRIService: Sendable {
             else {
                 throw RuntimeError(.notFound, "sandbox \(request.podSandboxId) not found")
             }
+            await engine.collector.measureLayers(of: [record])
             let stats = try await BlockingWork.run { engine.collector.stats(of: record) }
             return CRI.PodSandboxStatsResponse { $0.stats = stats }
         }
@@ -208,6 +211,7 @@ struct CRIService: Sendable {
             let records = engine.records.sandboxes.all(with: filter.labelSelector).filter { record in
                 record.isReady && record.id.hasPrefix(filter.id)
             }
+            await engine.collector.measureLayers(of: records)
             let stats = try await BlockingWork.run { records.map(engine.collector.stats) }
             return CRI.ListPodSandboxStatsResponse { $0.stats = stats }
         }
@@ -220,6 +224,7 @@ struct CRIService: Sendable {
         }
         router.register(Methods.listPodSandboxMetrics) { _, _ in
             let records = engine.records.sandboxes.all.filter(\.isReady)
+            await engine.collector.measureLayers(of: records)
             let metrics = try await BlockingWork.run { records.map(engine.collector.metrics) }
             return CRI.ListPodSandboxMetricsResponse { $0.podMetrics = metrics }
         }
