@@ -11,14 +11,18 @@ import Testing
 struct RegistryLoginsTests {
     private static func users(_ patterns: [String], for image: String) -> [String] {
         let auths = JSONObject(patterns.map { ($0, ["username": .string($0)]) })
-        return RegistryLogins(.object(auths)).find(for: image).map(\.username)
+        return RegistryLogins(.object(auths)).find(for: image).map(\.auth.username)
     }
 
-    private static func logins(inSecret text: String) -> RegistryLogins {
-        var secret = CoreV1.Secret()
-        secret.type = .dockerconfigjson
-        secret.data = [".dockerconfigjson": Array(text.utf8)]
-        return RegistryLogins(secret: secret)
+    private static func logins(inSecrets texts: String..., for image: String) -> [CRI.AuthConfig] {
+        var logins = RegistryLogins(nil)
+        for text in texts {
+            var secret = CoreV1.Secret()
+            secret.type = .dockerconfigjson
+            secret.data = [".dockerconfigjson": Array(text.utf8)]
+            logins.add(secret, for: image)
+        }
+        return logins.find(for: image).map(\.auth)
     }
 
     @Test(arguments: [
@@ -38,17 +42,19 @@ struct RegistryLoginsTests {
     @Test func theMostSpecificLoginComesFirst() {
         let patterns = ["eu.r.test/team", "eu.r.test", "*.r.test"]
         #expect(Self.users(patterns.reversed(), for: "eu.r.test/team/app") == patterns)
-        #expect(Self.logins(inSecret: "{").find(for: "nginx").isEmpty)
+        #expect(Self.logins(inSecrets: "{", for: "nginx").isEmpty)
     }
 
     @Test func aLoginUnderAnotherNameOfDockerHubIsTheLeastSpecific() {
-        let logins = Self.logins(inSecret: #"{"auths": {"https://index.docker.io/v1/": {"username": "ann"}}}"#)
-        #expect(logins.matches(for: "team/app").map(\.pattern) == [""])
+        let general = #"{"auths": {"https://index.docker.io/v1/": {"username": "ann"}}}"#
+        let special = #"{"auths": {"docker.io/team": {"username": "bob"}}}"#
+        #expect(Self.logins(inSecrets: general, special, for: "team/app").map(\.username) == ["bob"])
+        #expect(Self.logins(inSecrets: general, special, for: "other/app").map(\.username) == ["ann"])
     }
 
     @Test func keysCountInAnyCase() {
         let secret = #"{"Auths": {"r.test": {"Username": "ann", "PASSWORD": "secret"}}}"#
-        let logins = Self.logins(inSecret: secret).find(for: "r.test/app")
+        let logins = Self.logins(inSecrets: secret, for: "r.test/app")
         #expect(logins.map { "\($0.username):\($0.password)" } == ["ann:secret"])
     }
 

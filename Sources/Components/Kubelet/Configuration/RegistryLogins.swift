@@ -42,37 +42,46 @@ struct RegistryLogins: Sendable {
     /// The hosts under which `docker login` saves the credentials for Docker Hub.
     private static let hubHosts = ["index.docker.io", "registry-1.docker.io"]
 
-    private let entries: [(pattern: Pattern, login: JSONValue)]
+    /// A login, with the name and the UID of the pull Secret that it is from, if any.
+    private typealias Entry = (pattern: Pattern, login: JSONValue, secret: String)
+
+    private var entries: [Entry]
 
     /// Reads a map from patterns to logins, such as `auths` in Docker's `config.json`.
-    init(_ auths: JSONValue?) {
-        let entries = (auths?.object?.members ?? []).map { (pattern: Pattern($0.key), login: $0.value) }
-        // In this order, a longer path comes before its beginning, and a name before a glob.
-        self.entries = entries.sorted { $0.pattern.text > $1.pattern.text }
+    init(_ auths: JSONValue?, secret: String = "") {
+        self.entries = (auths?.object?.members ?? []).map { Entry(Pattern($0.key), $0.value, secret) }
     }
 
-    /// Reads a pull Secret in either of Docker's formats. One that is malformed or of another type has no logins.
-    init(secret: CoreV1.Secret) {
+    /// Adds those logins of a pull Secret that may be for an image. The Secret has either of Docker's formats; one that
+    /// is malformed or of another type has no logins.
+    mutating func add(_ secret: CoreV1.Secret, for image: String) {
+        let identity = "\(secret.metadata.namespace)/\(secret.metadata.name)/\(secret.metadata.uid)"
+        // The others are not kept, since a pod may name any number of large Secrets.
+        self.entries += Self(Self.auths(in: secret), secret: identity).entries(for: image)
+    }
+
+    private static func auths(in secret: CoreV1.Secret) -> JSONValue? {
         func document(_ key: String) -> JSONValue? { secret.data[key].flatMap { try? JSONParser.parse($0) } }
         switch secret.type {
-        case .dockerconfigjson: self.init(document(".dockerconfigjson")?[folded: "auths"])
-        case .dockercfg: self.init(document(".dockercfg"))
-        default: self.init(nil)
+        case .dockerconfigjson: return document(".dockerconfigjson")?[folded: "auths"]
+        case .dockercfg: return document(".dockercfg")
+        default: return nil
         }
     }
 
-    /// Returns the credentials to try for an image, the most specific first.
-    func find(for image: String) -> [CRI.AuthConfig] { self.matches(for: image).map(\.auth) }
+    /// Returns the credentials to try for an image, the most specific first, each with the identity of its Secret.
+    func find(for image: String) -> [(auth: CRI.AuthConfig, secret: String)] {
+        // In this order, a longer path comes before its beginning, and a name before a glob.
+        let found = self.entries(for: image).sorted { $0.pattern.text > $1.pattern.text }
+        return found.map { (Self.auth(of: $0.login, host: Self.host(of: image)), $0.secret) }
+    }
 
-    /// Like `find`, with the text of each pattern. Of two such texts, the greater is the more specific. It is empty for
-    /// a login under one of Docker Hub's other names, which counts only if no pattern matches.
-    func matches(for image: String) -> [(pattern: String, auth: CRI.AuthConfig)] {
+    /// The entries under Docker Hub's other names count only if no pattern matches.
+    private func entries(for image: String) -> [Entry] {
         let repository = Self.repository(of: image)
-        var found = self.entries.filter { $0.pattern.matches(repository) }.map { ($0.pattern.text, $0.login) }
-        if found.isEmpty, repository.hasPrefix("docker.io/") {
-            found = self.entries.filter { Self.hubHosts.contains($0.pattern.text) }.map { ("", $0.login) }
-        }
-        return found.map { pattern, login in (pattern, Self.auth(of: login, host: Self.host(of: image))) }
+        let found = self.entries.filter { $0.pattern.matches(repository) }
+        guard found.isEmpty, repository.hasPrefix("docker.io/") else { return found }
+        return self.entries.filter { Self.hubHosts.contains($0.pattern.text) }
     }
 
     /// The field `auth`, which is `username:password` in Base64, counts before the fields of those names.

@@ -117,9 +117,9 @@ extension PodOperation {
 
     /// The credentials for the image's registry from the pod's `imagePullSecrets`, the most specific first.
     private func credentials(for image: String) async -> [Credential] {
-        var found: [(pattern: String, credential: Credential)] = []
+        let namespace = self.pod.metadata.namespace
+        var logins = RegistryLogins(nil)
         for reference in self.pod.spec.imagePullSecrets {
-            let namespace = self.pod.metadata.namespace
             guard let secret = try? await self.tools.cluster.secret(reference.name, namespace: namespace) else {
                 let text =
                     "Unable to retrieve some image pull secrets (\(reference.name)); "
@@ -128,16 +128,12 @@ extension PodOperation {
                 self.tools.cluster.record(event, about: self.pod)
                 continue
             }
-            let matches = GuardedWork(pod: self.pod).run { RegistryLogins(secret: secret).matches(for: image) }
-            for (pattern, auth) in matches {
-                // A copy of the Secret has the same content, and a Secret whose password was changed the same identity.
-                let content = [auth.serverAddress, auth.username, auth.password, auth.identityToken]
-                let identity = "\(namespace)/\(reference.name)/\(secret.metadata.uid)"
-                let proofs = [HashName.sha256(content.joined(separator: "\n")), identity]
-                found.append((pattern, Credential(auth: auth, proofs: proofs)))
-            }
+            GuardedWork(pod: self.pod).run { logins.add(secret, for: image) }
         }
-        if found.contains(where: { !$0.pattern.isEmpty }) { found.removeAll(where: \.pattern.isEmpty) }
-        return found.sorted { $0.pattern > $1.pattern }.map(\.credential)
+        return logins.find(for: image).map { auth, secret in
+            // A copy of the Secret has the same content, and a Secret whose password was changed the same identity.
+            let content = [auth.serverAddress, auth.username, auth.password, auth.identityToken]
+            return Credential(auth: auth, proofs: [HashName.sha256(content.joined(separator: "\n")), secret])
+        }
     }
 }
