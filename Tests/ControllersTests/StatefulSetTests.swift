@@ -218,6 +218,18 @@ struct StatefulSetTests {
         #expect(self.claims(simulation).count == 3)
     }
 
+    @Test func aFailedPodCountsUntilItIsGone() {
+        var simulation = self.simulation(self.set())
+        simulation.run()
+        simulation.change(CoreV1.Pod.self, ObjectKey(namespace: "default", name: "db-1")) {
+            $0.metadata.finalizers = ["example.org/busy"]
+            $0.status.phase = .failed
+        }
+        simulation.settle()
+        let status = simulation.world.get(AppsV1.StatefulSet.self, self.key)?.status
+        #expect(status?.replicas == 3 && status?.readyReplicas == 2)
+    }
+
     @Test func theStatusOfADeletedSetFollowsItsPods() {
         var simulation = self.simulation(self.set { $0.metadata.finalizers = ["example.org/busy"] })
         simulation.run()

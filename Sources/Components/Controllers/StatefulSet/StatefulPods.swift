@@ -150,16 +150,17 @@ struct StatefulPods {
     var status: AppsV1.StatefulSetStatus {
         var status = self.set.status
         let living = self.pods.values.filter { !$0.status.hasTerminalPhase }
-        let active = living.filter { $0.metadata.deletionTimestamp == nil }
+        // A pod that has ended counts until it is gone.
+        let active = self.pods.values.filter { !$0.metadata.isDeleting }
         status.observedGeneration = self.set.metadata.generation
-        status.replicas = Int32(living.count)
+        status.replicas = Int32(self.pods.count)
         status.readyReplicas = Int32(living.count(where: \.isReady))
         status.availableReplicas = Int32(living.count(where: self.hasBeenReadyLongEnough))
         status.updateRevision = self.updateRevision
         status.updatedReplicas = Int32(active.count { self.revision(of: $0) == self.updateRevision })
         status.currentRevision = self.currentRevision
         let isDone =
-            Int(status.updatedReplicas) == self.wanted.count && living.count == self.wanted.count
+            Int(status.updatedReplicas) == self.wanted.count && self.pods.count == self.wanted.count
             && Int(status.readyReplicas) == self.wanted.count
         if isDone { status.currentRevision = self.updateRevision }
         status.currentReplicas = Int32(active.count { self.revision(of: $0) == status.currentRevision })
