@@ -7,22 +7,21 @@ package struct Claim<Dependent: BuiltInObject> {
 
     private let finalizer: String?
 
-    /// Classifies the objects of one owner.
+    /// Classifies the objects of one owner. One that is being deleted adopts and releases none.
     ///
     /// - Parameters:
-    ///   - canAdopt: true if the owner is not being deleted.
     ///   - finalizer: the finalizer that keeps the owner's objects until it has recorded their end.
     ///   - isEligible: a condition, besides the selector, for an object to belong to the owner.
     package init(
         by owner: some BuiltInObject,
         selector: LabelSelector,
-        canAdopt: Bool,
         finalizer: String? = nil,
         _ world: borrowing World,
         isEligible: (Dependent) -> Bool = { _ in true }
     ) {
         self.finalizer = finalizer
         let metadata = owner.objectMeta
+        let canAdopt = !metadata.isDeleting
         // Indexes keep a thousand owners in one namespace from each reading the pods of all others.
         let controlled = world.list(Dependent.self, by: .owner, metadata.uid).filter {
             $0.objectMeta.namespace == metadata.namespace && $0.objectMeta.controllerReference != nil

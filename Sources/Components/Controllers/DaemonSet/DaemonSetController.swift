@@ -31,7 +31,7 @@ package struct DaemonSetController: Controller {
         guard let set = world.get(AppsV1.DaemonSet.self, key), !set.metadata.isDeleting,
             let selector = try? LabelSelector(set.spec.selector), !selector.isEverything
         else { return Reconciliation() }
-        let claim = Claim<CoreV1.Pod>(by: set, selector: selector, canAdopt: true, world)
+        let claim = Claim<CoreV1.Pod>(by: set, selector: selector, world)
         let history = RevisionHistory(
             of: set,
             template: set.spec.template,

@@ -26,11 +26,10 @@ package struct DeploymentController: Controller {
         guard let deployment = world.get(AppsV1.Deployment.self, key),
             let selector = try? LabelSelector(deployment.spec.selector), !selector.isEverything
         else { return Reconciliation() }
-        let isDeleting = deployment.metadata.isDeleting
-        let claim = Claim<AppsV1.ReplicaSet>(by: deployment, selector: selector, canAdopt: !isDeleting, world)
+        let claim = Claim<AppsV1.ReplicaSet>(by: deployment, selector: selector, world)
         guard claim.writes.isEmpty else { return Reconciliation(claim.writes) }
         let rollout = Rollout(deployment, sets: claim.owned)
-        var step = isDeleting ? Step() : self.step(rollout, world)
+        var step = deployment.metadata.isDeleting ? Step() : self.step(rollout, world)
         self.updateStatus(rollout, &step, now: now)
         return step.result
     }

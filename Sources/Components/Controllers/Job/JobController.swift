@@ -36,13 +36,7 @@ package struct JobController: Controller {
         guard let job = world.get(BatchV1.Job.self, key), job.status.end == nil, !Self.isForeign(job),
             let selector = try? LabelSelector(job.spec.selector), !selector.isEverything
         else { return Reconciliation() }
-        let claim = Claim<CoreV1.Pod>(
-            by: job,
-            selector: selector,
-            canAdopt: !job.metadata.isDeleting,
-            finalizer: JobLabels.finalizer,
-            world
-        )
+        let claim = Claim<CoreV1.Pod>(by: job, selector: selector, finalizer: JobLabels.finalizer, world)
         guard claim.writes.isEmpty else { return Reconciliation(claim.writes) }
         let pods = JobPods(claim.owned, of: job)
         // While the garbage collector deletes the Job's pods, only its status follows them.

@@ -28,12 +28,13 @@ package struct ReplicaController<Owner: ReplicaOwner>: Controller {
     package func reconcile(_ key: ObjectKey, _ world: borrowing World, now: Instant) -> Reconciliation {
         guard let owner = world.get(Owner.self, key), let selector = try? LabelSelector(owner.podSelector)
         else { return Reconciliation() }
-        let isDeleting = owner.objectMeta.isDeleting
-        let claim = Claim<CoreV1.Pod>(by: owner, selector: selector, canAdopt: !isDeleting, world)
+        let claim = Claim<CoreV1.Pod>(by: owner, selector: selector, world)
         // Adoptions and releases come first; the resulting pod changes trigger the rest.
         guard claim.writes.isEmpty else { return Reconciliation(claim.writes) }
         let active = claim.owned.filter(\.isActive)
-        var result = Reconciliation(isDeleting ? [] : self.scale(owner, active: active, world: world, now: now))
+        var result = Reconciliation(
+            owner.objectMeta.isDeleting ? [] : self.scale(owner, active: active, world: world, now: now)
+        )
         let terminating = claim.owned.count(where: \.isTerminating)
         self.updateStatus(owner, active: active, terminating: terminating, into: &result, now: now)
         return result

@@ -32,7 +32,7 @@ struct RevisionHistory {
     ) {
         let metadata = owner.objectMeta
         self.owner = metadata.name
-        let claim = Claim<AppsV1.ControllerRevision>(by: owner, selector: selector, canAdopt: true, world)
+        let claim = Claim<AppsV1.ControllerRevision>(by: owner, selector: selector, world)
         self.revisions = claim.owned.sorted { ($0.revision, $0.metadata.name) < ($1.revision, $1.metadata.name) }
         let latest = self.revisions.last?.revision ?? 0
         let data = Self.patch(template).encoded

@@ -33,7 +33,7 @@ package struct StatefulSetController: Controller {
             !selector.isEverything
         else { return Reconciliation() }
         // Only pods with a name of the set's are its own, whatever their labels say.
-        let claim = Claim<CoreV1.Pod>(by: set, selector: selector, canAdopt: !set.metadata.isDeleting, world) { pod in
+        let claim = Claim<CoreV1.Pod>(by: set, selector: selector, world) { pod in
             StatefulPods.ordinal(of: pod, in: set) != nil
         }
         let history = RevisionHistory(

@@ -124,9 +124,8 @@ package struct VolumeAttachmentController: Controller {
         Watch(resource, indexes: indexes) { change, world in
             Set(volumes(change, world)).subtracting([""]).sorted().map { name in
                 let volume = world.get(CoreV1.PersistentVolume.self, ObjectKey(name: name))
-                return ObjectKey(
-                    name: volume.flatMap { Self.volumes(ofDiskOf: $0, world).first }?.metadata.name ?? name
-                )
+                let names = volume.map { Self.volumes(ofDiskOf: $0, world).map(\.metadata.name) }
+                return ObjectKey(name: names?.first ?? name)
             }
         }
     }
@@ -155,13 +154,16 @@ package struct VolumeAttachmentController: Controller {
             result.events += waiting.map { $0.failure("AttachVolume.Attach failed", ": \(error.message)") }
         }
         var attached = Set(present.map(\.spec.nodeName))
+        var isShared = attached.allSatisfy { (usesByNode[$0] ?? []).allSatisfy(\.isShared) }
         for (node, waiting) in usesByNode.sorted(by: { $0.key < $1.key }) where !attached.contains(node) {
+            let mayShare = isShared && waiting.allSatisfy(\.isShared)
             // A volume that only one node may have goes to the next node once it is detached.
-            let holders = attached.flatMap { usesByNode[$0] ?? [] }
-            guard let use = waiting.first, attached.isEmpty || (holders + waiting).allSatisfy(\.isShared) else {
-                result.events += waiting.map { $0.multiAttachFailure(holders: holders.map(\.pod)) }
+            guard let use = waiting.first, attached.isEmpty || mayShare else {
+                let holders = attached.flatMap { usesByNode[$0] ?? [] }.map(\.pod)
+                result.events += waiting.map { $0.multiAttachFailure(holders: holders) }
                 continue
             }
+            isShared = mayShare
             result.writes.append(.create(Self.attachment(of: use.volume, source, to: node)).tolerating(.alreadyExists))
             attached.insert(node)
         }
