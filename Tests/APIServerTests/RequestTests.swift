@@ -35,7 +35,7 @@ struct RequestTests {
     }
 
     @Test func acceptedTypesAreOrderedByQuality() {
-        let ranges = MediaRange.list(["text/html;q=0.2, application/json;q=0.8, application/yaml", "*/*;q=0"])
+        let ranges = MediaRange.list("text/html;q=0.2, application/json;q=0.8, application/yaml, */*;q=0")
         #expect(ranges.map(\.name) == ["application/yaml", "application/json", "text/html"])
     }
 

@@ -40,12 +40,18 @@ struct ZoneAnswers: Sendable {
     /// Returns the domain for the hosts in a name's answer: the longest that holds the name, or else the first.
     /// - Parameter domains: those under which the zone is served besides its own.
     func domain(for name: WireName, among domains: [WireName]) -> WireName {
-        var longest = self.zone.domain
-        for domain in domains {
-            guard let depth = name.depth(below: domain), depth < name.depth(below: longest) ?? .max else { continue }
-            longest = domain
+        var longest = domains.first ?? self.zone.domain
+        var depthMin = Int.max
+        if let depth = name.depth(below: self.zone.domain) {
+            longest = self.zone.domain
+            depthMin = depth
         }
-        return name.depth(below: longest) == nil ? domains.first ?? longest : longest
+        for domain in domains {
+            guard let depth = name.depth(below: domain), depth < depthMin else { continue }
+            longest = domain
+            depthMin = depth
+        }
+        return longest
     }
 
     /// - Parameter domain: the result of `domain(for:among:)`.

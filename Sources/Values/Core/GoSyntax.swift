@@ -23,6 +23,19 @@ package enum GoSyntax {
         return result + "\""
     }
 
+    /// Parses a port as Go's `strconv.ParseUint` does with 16 bits; nil if the text has a sign or is no such number.
+    package static func port(_ text: String) -> UInt16? { Self.isDigits(text) ? UInt16(text) : nil }
+
+    /// The error of Go's `strconv.ParseUint` for a text that it refuses.
+    package static func unsignedError(_ text: String) -> String {
+        let cause = Self.isDigits(text) ? "value out of range" : "invalid syntax"
+        return "strconv.ParseUint: parsing \(Self.quoted(text)): \(cause)"
+    }
+
+    private static func isDigits(_ text: String) -> Bool {
+        !text.isEmpty && text.utf8.allSatisfy((UInt8(ascii: "0")...UInt8(ascii: "9")).contains)
+    }
+
     /// Parses a Boolean as Go's `strconv.ParseBool` does; nil if the text is invalid.
     package static func bool(_ text: String) -> Bool? {
         switch text {

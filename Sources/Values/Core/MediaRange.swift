@@ -41,9 +41,10 @@ package struct MediaRange: Hashable, Sendable {
         return mediaType == self.name
     }
 
-    /// The ranges of `Accept` headers, the most wanted first; equal ones in the order they were sent.
-    package static func list(_ headers: [String]) -> [MediaRange] {
-        let ranges = headers.flatMap { $0.split(separator: ",").compactMap { MediaRange($0) } }
+    /// The ranges of an `Accept` header, the most wanted first; equal ones in the order they were sent.
+    /// As in Kubernetes, only a request's first such header counts.
+    package static func list(_ header: String?) -> [MediaRange] {
+        let ranges = (header ?? "").split(separator: ",").compactMap { MediaRange($0) }
         // `sort` promises no stability, so the place decides between equals.
         return ranges.enumerated()
             .filter { $0.element.quality > 0 }
@@ -57,14 +58,6 @@ extension Substring {
     fileprivate var inLowerCase: String {
         let isLower = self.withBytes { $0.allSatisfy { $0 < UInt8(ascii: "A") || (0x5B..<0x80).contains($0) } }
         return isLower ? String(self) : self.lowercased()
-    }
-
-    fileprivate func trimmingSpaces() -> Substring {
-        func isText(_ byte: UInt8) -> Bool { byte != UInt8(ascii: " ") && byte != UInt8(ascii: "\t") }
-        guard let first = self.utf8.firstIndex(where: isText), let last = self.utf8.lastIndex(where: isText) else {
-            return Substring()
-        }
-        return Substring(self.utf8[first...last])
     }
 
     fileprivate func trimmingQuotes() -> String {

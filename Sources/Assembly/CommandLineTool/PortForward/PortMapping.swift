@@ -17,10 +17,8 @@ struct PortMapping: Hashable, Sendable, CustomStringConvertible {
     }
 
     private static func number(_ text: String, _ which: String) throws -> UInt16 {
-        if let number = UInt16(text), text.first != "+" { return number }
-        let isNumber = !text.isEmpty && text.allSatisfy { $0.isASCII && $0.isNumber }
-        let cause = isNumber ? "value out of range" : "invalid syntax"
-        throw CommandError("error parsing \(which) port '\(text)': strconv.ParseUint: parsing \"\(text)\": \(cause)")
+        if let number = GoSyntax.port(text) { return number }
+        throw CommandError("error parsing \(which) port '\(text)': \(GoSyntax.unsignedError(text))")
     }
 
     /// As kubectl lists ports: `{8080 80}`.

@@ -41,7 +41,7 @@ struct KubeletHandler: HTTPHandler {
         let target = RequestTarget(request.head.path)
         self.count(request.head.method, target)
         let path = "/" + target.segments.joined(separator: "/")
-        if let page = self.pages.page(at: path, accept: request.head.headers.all("accept")) {
+        if let page = self.pages.page(at: path, accept: request.head.headers.first("accept")) {
             var headers: HTTPHeaders = ["content-type": page.contentType, "content-length": "\(page.text.utf8.count)"]
             for (name, value) in page.fields { headers.set(name, value) }
             return try await response.respond(

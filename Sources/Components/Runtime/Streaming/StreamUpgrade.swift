@@ -1,4 +1,3 @@
-internal import Core
 internal import Streams
 internal import Transport
 
@@ -38,8 +37,7 @@ enum StreamUpgrade {
 
     /// The first subprotocol that is offered and served; clients that offer none get "".
     static func choose(_ headers: HTTPHeaders, from served: [String]) throws(Refusal) -> String {
-        // A proxy may have joined the header's lines with commas.
-        let offered = headers.all("x-stream-protocol-version").flatMap { $0.parts(",") }.map(\.trimmed)
+        let offered = headers.items("x-stream-protocol-version")
         if offered.isEmpty { return "" }
         if let chosen = offered.first(where: served.contains) { return chosen }
         var headers: HTTPHeaders = [:]

@@ -1,3 +1,4 @@
+internal import Core
 internal import HTTP2
 internal import NIOHTTP1
 
@@ -21,11 +22,8 @@ extension NIOHTTP1.HTTPHeaders {
 extension String {
     /// The parser leaves spaces and tabs at the end of a field's value, which are no part of it (RFC 9112 §5.1).
     fileprivate func withoutPadding() -> String {
-        var value = self
-        while value.utf8.last == UInt8(ascii: " ") || value.utf8.last == UInt8(ascii: "\t") {
-            value.unicodeScalars.removeLast()
-        }
-        return value
+        let isPadded = self.utf8.last == UInt8(ascii: " ") || self.utf8.last == UInt8(ascii: "\t")
+        return isPadded ? String(self[...].trimmingSpaces()) : self
     }
 
     /// Capitalizes a lower-case field name as is customary in HTTP/1.1 and in Go: `Content-Type`. Names are

@@ -1,3 +1,4 @@
+internal import Core
 internal import HTTP2
 
 /// Header or trailer fields in the order they were sent. Names are kept in lower case and compared so; a name may occur
@@ -31,6 +32,11 @@ package struct HTTPHeaders: Hashable, Sendable {
     package func all(_ name: String) -> [String] {
         let wanted = name.lowercasedASCII()
         return self.fields.lazy.filter { $0.name == wanted }.map { $0.value }
+    }
+
+    /// The items of a field whose value is a list, which a proxy may have joined or split (RFC 9110 §5.6.1).
+    package func items(_ name: String) -> [String] {
+        self.all(name).flatMap { $0.split(separator: ",") }.compactMap { String($0.trimmingSpaces()).nonEmpty }
     }
 
     /// Adds a field after those there are.

@@ -65,8 +65,7 @@ package enum UpgradeProxy {
 
     /// The protocol that a request asks to switch to.
     package static func upgrade(_ headers: HTTPHeaders) -> String? {
-        let tokens = headers.all("connection").flatMap { $0.split(separator: ",") }
-        guard tokens.contains(where: { $0.lowercased().filter { $0 != " " } == "upgrade" }) else { return nil }
+        guard headers.items("connection").contains(where: { $0.lowercasedASCII() == "upgrade" }) else { return nil }
         return headers.first("upgrade")
     }
 

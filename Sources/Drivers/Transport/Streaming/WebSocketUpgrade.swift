@@ -22,7 +22,7 @@ package enum WebSocketUpgrade {
 
     /// The subprotocols that a client offers, in its order.
     package static func offered(_ headers: HTTPHeaders) -> [String] {
-        headers.all("sec-websocket-protocol").flatMap { $0.split(separator: ",") }.map { String($0).trimmed }
+        headers.items("sec-websocket-protocol")
     }
 
     /// Agrees to a WebSocket and a subprotocol ("": none), and returns the connection.

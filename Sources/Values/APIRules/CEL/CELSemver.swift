@@ -54,10 +54,7 @@ struct CELSemver: CELObject {
         guard word.count < 2 || !word.hasPrefix("0") else {
             throw .message("\(noun) must not contain leading zeroes \(quoted)")
         }
-        guard let number = Int64(word) else {
-            let cause = word.isEmpty ? "invalid syntax" : "value out of range"
-            throw .message("strconv.ParseUint: parsing \(quoted): \(cause)")
-        }
+        guard let number = Int64(word) else { throw .message(GoSyntax.unsignedError(String(word))) }
         return number
     }
 

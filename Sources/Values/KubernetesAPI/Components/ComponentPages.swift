@@ -39,13 +39,13 @@ package struct ComponentPages: Sendable {
         self.start = clock.now()
     }
 
-    /// Returns a page in the form that the request's `Accept` headers ask for; nil for any other path.
-    package func page(at path: String, accept: [String]) -> Page? {
+    /// Returns a page in the form that the request's `Accept` header asks for; nil for any other path.
+    package func page(at path: String, accept: String?) -> Page? {
         guard Self.paths.contains(path) else { return nil }
         let title = path.dropFirst()
         let isStatus = path == "/statusz"
         let kind = isStatus ? "Statusz" : "Flagz"
-        for range in MediaRange.list(accept.allSatisfy(\.isEmpty) ? ["*/*"] : accept) {
+        for range in MediaRange.list(accept?.nonEmpty ?? "*/*") {
             if range.parameters["g"] == Self.group, range.parameters["as"] == kind,
                 let version = range.parameters["v"], ["v1alpha1", "v1beta1"].contains(version),
                 let type = Self.structuredTypes.first(where: range.matches)

@@ -61,10 +61,7 @@ struct RequestInfo: Hashable, Sendable {
     /// True if the path has an empty segment, as when a script's variable for the namespace is unset. Only a trailing
     /// slash and what follows the subresource may have one.
     var hasEmptySegment: Bool {
-        let slash = UInt8(ascii: "/")
-        guard zip(self.path.utf8, self.path.utf8.dropFirst()).contains(where: { $0 == slash && $1 == slash }) else {
-            return false
-        }
+        guard self.path.contains("//") else { return false }
         let segments = self.path.split(separator: "/", omittingEmptySubsequences: false).dropFirst()
         let routedCount = segments.count { !$0.isEmpty } - self.remainder.count
         return segments.prefix(routedCount).contains("")

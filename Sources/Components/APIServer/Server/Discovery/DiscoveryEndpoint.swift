@@ -98,7 +98,7 @@ final class DiscoveryEndpoint: Sendable {
     }
 
     private static func aggregatedEncoding(_ request: ServerRequest) -> Representation.Encoding? {
-        for range in MediaRange.list(request.headers.all("accept")) {
+        for range in MediaRange.list(request.headers.first("accept")) {
             guard range.parameters["as"] == "APIGroupDiscoveryList",
                 range.parameters["g"] == "apidiscovery.k8s.io",
                 range.parameters["v"] == "v2"

@@ -16,7 +16,7 @@ struct MetricsEndpoint: Sendable {
 
     func respond(_ request: ServerRequest, health: HealthEndpoint) async -> ServerResponse? {
         guard request.method == "GET" || request.method == "HEAD" else { return nil }
-        if let page = self.pages.page(at: request.info.path, accept: request.headers.all("accept")) {
+        if let page = self.pages.page(at: request.info.path, accept: request.headers.first("accept")) {
             var response = ServerResponse.text(page.text, status: page.status)
             response.headers.set("content-type", page.contentType)
             for (name, value) in page.fields { response.headers.set(name, value) }

@@ -159,7 +159,7 @@ final class OpenAPIEndpoint: Sendable {
     }
 
     private func v2(for request: ServerRequest) -> Recipe {
-        let accepted = MediaRange.list(request.headers.all("accept")).first { range in
+        let accepted = MediaRange.list(request.headers.first("accept")).first { range in
             range.matches("application/json") || Self.v2Protobuf.contains(range.name)
         }
         guard let accepted, Self.v2Protobuf.contains(accepted.name) else {

@@ -44,7 +44,7 @@ struct ListQuery {
         guard let revision = Int64(text), revision >= 0 else {
             throw StatusError.badRequest(
                 "invalid resource version: resourceVersion: Invalid value: \"\(text)\": "
-                    + "strconv.ParseUint: parsing \"\(text)\": invalid syntax"
+                    + GoSyntax.unsignedError(text)
             )
         }
         return revision

@@ -17,10 +17,10 @@ enum Negotiation {
     /// Returns the first representation in `Accept` that the server can produce; nil if there is none.
     /// - Parameter hasMessage: whether the object itself can be encoded as protobuf.
     static func choose(_ request: ServerRequest, forms: Forms, hasMessage: Bool = true) -> Representation? {
-        let header = Self.acceptHeader(of: request)
+        let header = request.headers.first("accept") ?? ""
         let isPretty = Self.isPretty(request)
         guard !header.isEmpty else { return Representation(isPretty: isPretty) }
-        for range in MediaRange.list([header]) {
+        for range in MediaRange.list(header) {
             for encoding in Representation.Encoding.allCases where range.matches(encoding.rawValue) {
                 guard let form = Self.form(range, forms: forms, request.query) else { continue }
                 // A table has no protobuf form.
@@ -78,16 +78,13 @@ enum Negotiation {
     /// Returns the 406 error for built-in kinds, for which Kubernetes checks media types first and then their
     /// parameters.
     static func refusal(_ request: ServerRequest) -> StatusError {
-        let names = MediaRange.list([Self.acceptHeader(of: request)]).map(\.name)
+        let names = MediaRange.list(request.headers.first("accept")).map(\.name)
         guard !names.contains(where: { RequestBody.accepted.contains($0) || $0 == "*/*" }) else {
             return .notAcceptable(accepted: RequestBody.accepted)
         }
         let isCollection = request.info.verb == "list" || request.info.verb == "watch"
         return .notAcceptable(available: RequestBody.accepted + (isCollection ? Self.watchTypes : []))
     }
-
-    /// As in Kubernetes, only the first `Accept` header counts.
-    private static func acceptHeader(of request: ServerRequest) -> String { request.headers.first("accept") ?? "" }
 
     private static func form(_ range: MediaRange, forms: Forms, _ query: QueryParameters) -> Representation.Form? {
         let version = range.parameters["v"] ?? ""

@@ -38,12 +38,8 @@ enum ConnectionOptions {
         case .bool: return .bool(text != "0" && text.lowercased() != "false")
         case .int32:
             // The only numbers among the options are ports.
-            let isNumber = !text.isEmpty && text.utf8.allSatisfy((UInt8(ascii: "0")...UInt8(ascii: "9")).contains)
-            guard isNumber, let number = UInt16(text) else {
-                let cause = isNumber ? "value out of range" : "invalid syntax"
-                throw StatusError.badRequest(
-                    "cannot convert to []int32: strconv.ParseUint: parsing \(GoSyntax.quoted(text)): \(cause)"
-                )
+            guard let number = GoSyntax.port(text) else {
+                throw StatusError.badRequest("cannot convert to []int32: \(GoSyntax.unsignedError(text))")
             }
             return .int(Int64(number))
         default: return .string(text)
