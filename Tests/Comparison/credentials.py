@@ -88,8 +88,6 @@ class Registry(http.server.BaseHTTPRequestHandler):
 
 
 class Credentials(NodeSubject):
-    kubelet_flags = "--registry-qps 0 --event-qps 0 --kube-api-qps 500 --kube-api-burst 500"
-
     @classmethod
     def input_of(cls, seed):
         secrets = Secrets(seed)

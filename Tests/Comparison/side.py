@@ -8,6 +8,7 @@ import json
 import os
 import pathlib
 import re
+import socket
 import ssl
 import sys
 import time
@@ -105,6 +106,12 @@ class Side:
         self.client_tls.load_cert_chain(pem)
         server = cluster["server"].removeprefix("https://")
         self.connection = http.client.HTTPSConnection(server, context=self.client_tls, timeout=60)
+
+    def open_socket(self):
+        """Returns a TLS connection of its own to the API server, for a client that speaks HTTP itself."""
+        connection = socket.create_connection((self.connection.host, self.connection.port), PATIENCE_SECONDS)
+        connection.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
+        return self.client_tls.wrap_socket(connection, server_hostname=self.connection.host)
 
     def run(self, command):
         self.machine.init.require(command)

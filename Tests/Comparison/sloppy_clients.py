@@ -4,12 +4,11 @@ import copy
 import gzip
 import json
 import re
-import socket
 
 from h2.exceptions import ProtocolError
 
 from generator import habits_of
-from side import PATIENCE_SECONDS, Subject
+from side import Subject
 from wire import HOST, HTTP1, HTTP2, Request
 
 MAPS = "/api/v1/namespaces/default/configmaps"
@@ -156,9 +155,7 @@ class SloppyClients(Subject):
 
     def ask(self, client_type, request):
         self.client_tls.set_alpn_protocols([client_type.protocol])
-        connection = socket.create_connection((self.connection.host, self.connection.port), PATIENCE_SECONDS)
-        connection.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
-        with self.client_tls.wrap_socket(connection, server_hostname=self.connection.host) as stream:
+        with self.open_socket() as stream:
             client = client_type(stream)
             try:
                 reply = client.exchange(request)

@@ -7,6 +7,7 @@ HOLD = "example.com/hold"
 UID_OF = "uid-of:"
 # This stands for a certificate signing request with the subject that follows.
 REQUEST_OF = "request-of:"
+FAMILIES = ["10.1.{}.{}", "fd00:{}::{}"]
 PAST = "2020-06-01T00:00:00Z"
 
 
@@ -65,13 +66,13 @@ class Story(Generator):
         address = f"10.96.{1 + self.seed // 256 % 250}.{self.seed % 256}"
         return create("Service", "s", metadata, spec={"ports": [{"port": 80}], "clusterIP": address, **spec})
 
-    def subsets(self):
+    def subsets(self, families):
         """Two subsets share no address and no port. Kubernetes would regroup those, and Martlet does not."""
         def address(ip):
             return {"ip": ip, **self.maybe(0.3, hostname=["a", "b"], nodeName=["node-a"], targetRef=[{"kind": "Pod", "name": "p"}])}
 
         def subset(number):
-            first, *others = map(address, self.some([f"10.1.{number}.1", f"10.1.{number}.2", f"fd00:{number}::1"], 1))
+            first, *others = map(address, self.some([family.format(number, host) for family in families for host in [1, 2]], 1))
             ports = [{"name": f"{name}{number}", "port": port, **self.maybe(0.2, protocol=["UDP"], appProtocol=["h2c"])}
                      for name, port in self.some([("a", 80), ("b", 81)], number - 1)]
             return {"addresses": [first, *others[1:]], "notReadyAddresses": others[:1], "ports": ports}
@@ -82,10 +83,11 @@ class Story(Generator):
         skip, leader = "endpointslice.kubernetes.io/skip-mirror", "control-plane.alpha.kubernetes.io/leader"
         service = self.service(**self.maybe(clusterIP=["None"]))
         metadata = self.maybe(labels=[{"team": "x"}], annotations=[{"note": "y"}, {"kubectl.kubernetes.io/last-applied-configuration": "{}"}])
-        endpoints = create("Endpoints", "s", metadata, subsets=self.subsets())
+        endpoints = create("Endpoints", "s", metadata, subsets=self.subsets(FAMILIES))
         marks = [{"labels": {skip: "true"}}, {"labels": {skip: None, "team": "z"}}, {"annotations": {leader: "me"}}, {"annotations": None}]
+        # Kubernetes can fail for a long time at a change that needs new slices in both families.
         return [service, endpoints], [
-            *(patch("Endpoints", "s", subsets=self.subsets()) for _ in range(5)), *(patch("Endpoints", "s", metadata=mark) for mark in marks),
+            *(patch("Endpoints", "s", subsets=self.subsets([self.random.choice(FAMILIES)])) for _ in range(5)), *(patch("Endpoints", "s", metadata=mark) for mark in marks),
             patch("Service", "s", spec={"selector": {"app": "none"}}), patch("Service", "s", spec={"selector": None}),
             delete("Service", "s"), delete("Endpoints", "s"), service, endpoints]
 
@@ -154,7 +156,8 @@ class Story(Generator):
         template = create("ResourceClaimTemplate", "t", spec={"metadata": self.maybe(labels=[{"a": "b"}], annotations=[{"c": "d"}]), "spec": spec})
         claims = [{"name": name, "resourceClaimTemplateName": "t"} for name in self.some(["x", "y"], 1)]
         user = pod("p", self.held(), resourceClaims=claims, **self.maybe(nodeName=["node-a"]))
-        return [*self.some([template]), user], self.pod_changes() + [user, template, template, delete("ResourceClaimTemplate", "t")]
+        # Kubernetes would notice a template that comes after its pod only at its next, ever later try.
+        return [*self.random.choice([[template]] * 3 + [[]]), user], self.pod_changes() + [user, user, delete("ResourceClaimTemplate", "t")]
 
     def namespace_deletion(self):
         content = [create("ConfigMap", "a", self.held(0.6)), create("ConfigMap", "b", self.held(0.6)), create("Secret", "c", self.held(0.6)),

@@ -3,12 +3,11 @@ import concurrent.futures
 import hashlib
 import json
 import re
-import socket
 import urllib.parse
 
 from channels import BINARY, PING, RESIZE, SPDY, STATUS, STDERR, STDIN, STDOUT, WebSocket
 from generator import Generator
-from side import PATIENCE_SECONDS, NodeSubject, wait_for
+from side import NodeSubject, wait_for
 
 V1, V2, V3, V4, V5 = [version + "channel.k8s.io" for version in ["", "v2.", "v3.", "v4.", "v5."]]
 V1_BASE64, V4_BASE64 = "base64.channel.k8s.io", "v4.base64.channel.k8s.io"
@@ -169,9 +168,7 @@ class Streams(NodeSubject):
         wait_for(lambda: self.get(f"{self.pods}/completed")["status"]["phase"] == "Succeeded", "the pod to complete")
 
     def open(self, session):
-        connection = socket.create_connection((self.connection.host, self.connection.port), PATIENCE_SECONDS)
-        connection = self.client_tls.wrap_socket(connection, server_hostname=self.connection.host)
-        request = connection, session["method"], f"{self.pods}/{session['pod']}/{session['path']}", session["offers"]
+        request = self.open_socket(), session["method"], f"{self.pods}/{session['pod']}/{session['path']}", session["offers"]
         if not session["is_spdy"]:
             return WebSocket(*request)
         streams = session["streams"]
