@@ -52,6 +52,14 @@ struct RegistryLoginsTests {
         #expect(Self.logins(inSecrets: general, special, for: "other/app").map(\.username) == ["ann"])
     }
 
+    @Test func onlyTheMostSpecificOfVeryManyLoginsAreTried() {
+        let entries = (0..<1000).map { "\"s\($0)://*.test\": {}" }
+        let many = "{\"auths\": {\(entries.joined(separator: ","))}}"
+        let own = #"{"auths": {"r.test": {"username": "ann"}}}"#
+        let users = Self.logins(inSecrets: many, own, many, for: "r.test/app").map(\.username)
+        #expect(users.count == 32 && users.first == "ann")
+    }
+
     @Test func keysCountInAnyCase() {
         let secret = #"{"Auths": {"r.test": {"Username": "ann", "PASSWORD": "secret"}}}"#
         let logins = Self.logins(inSecrets: secret, for: "r.test/app")

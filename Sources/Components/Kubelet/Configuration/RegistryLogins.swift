@@ -42,6 +42,9 @@ struct RegistryLogins: Sendable {
     /// The hosts under which `docker login` saves the credentials for Docker Hub.
     private static let hubHosts = ["index.docker.io", "registry-1.docker.io"]
 
+    /// The most logins of a pod's Secrets that are tried for one image. Each costs a pull.
+    private static let triesMax = 32
+
     /// A login, with the name and the UID of the pull Secret that it is from, if any.
     private typealias Entry = (pattern: Pattern, login: JSONValue, secret: String)
 
@@ -52,12 +55,12 @@ struct RegistryLogins: Sendable {
         self.entries = (auths?.object?.members ?? []).map { Entry(Pattern($0.key), $0.value, secret) }
     }
 
-    /// Adds those logins of a pull Secret that may be for an image. The Secret has either of Docker's formats; one that
-    /// is malformed or of another type has no logins.
+    /// Adds the logins of a pull Secret, and keeps only the most specific ones for an image. The Secret has either of
+    /// Docker's formats; one that is malformed or of another type has no logins.
     mutating func add(_ secret: CoreV1.Secret, for image: String) {
         let identity = "\(secret.metadata.namespace)/\(secret.metadata.name)/\(secret.metadata.uid)"
-        // The others are not kept, since a pod may name any number of large Secrets.
-        self.entries += Self(Self.auths(in: secret), secret: identity).entries(for: image)
+        self.entries += Self(Self.auths(in: secret), secret: identity).entries
+        self.entries = Array(self.entries(for: image).prefix(Self.triesMax))
     }
 
     private static func auths(in secret: CoreV1.Secret) -> JSONValue? {
@@ -71,17 +74,18 @@ struct RegistryLogins: Sendable {
 
     /// Returns the credentials to try for an image, the most specific first, each with the identity of its Secret.
     func find(for image: String) -> [(auth: CRI.AuthConfig, secret: String)] {
-        // In this order, a longer path comes before its beginning, and a name before a glob.
-        let found = self.entries(for: image).sorted { $0.pattern.text > $1.pattern.text }
-        return found.map { (Self.auth(of: $0.login, host: Self.host(of: image)), $0.secret) }
+        self.entries(for: image).map { (Self.auth(of: $0.login, host: Self.host(of: image)), $0.secret) }
     }
 
     /// The entries under Docker Hub's other names count only if no pattern matches.
     private func entries(for image: String) -> [Entry] {
         let repository = Self.repository(of: image)
-        let found = self.entries.filter { $0.pattern.matches(repository) }
-        guard found.isEmpty, repository.hasPrefix("docker.io/") else { return found }
-        return self.entries.filter { Self.hubHosts.contains($0.pattern.text) }
+        var found = self.entries.filter { $0.pattern.matches(repository) }
+        if found.isEmpty, repository.hasPrefix("docker.io/") {
+            found = self.entries.filter { Self.hubHosts.contains($0.pattern.text) }
+        }
+        // In this order, a longer path comes before its beginning, and a name before a glob.
+        return found.sorted { $0.pattern.text > $1.pattern.text }
     }
 
     /// The field `auth`, which is `username:password` in Base64, counts before the fields of those names.

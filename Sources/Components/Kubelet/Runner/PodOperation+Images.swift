@@ -68,6 +68,7 @@ extension PodOperation {
                 return .success(image)
             } catch {
                 failure = OperationError("\(error)")
+                if Task.isCancelled { break }
             }
         }
         return .failure(failure)
@@ -119,7 +120,9 @@ extension PodOperation {
     private func credentials(for image: String) async -> [Credential] {
         let namespace = self.pod.metadata.namespace
         var logins = RegistryLogins(nil)
-        for reference in self.pod.spec.imagePullSecrets {
+        var names: Set<String> = []
+        for reference in self.pod.spec.imagePullSecrets where names.insert(reference.name).inserted && !Task.isCancelled
+        {
             guard let secret = try? await self.tools.cluster.secret(reference.name, namespace: namespace) else {
                 let text =
                     "Unable to retrieve some image pull secrets (\(reference.name)); "
