@@ -100,6 +100,24 @@ struct VolumeAttachmentTests {
         self.run("one", on: "n1", &simulation)
         self.run("two", on: "n2", claim: "other", &simulation)
         #expect(self.nodes(simulation) == ["n1"])
+        // The attacher takes its time to detach.
+        for attachment in simulation.world.list(StorageV1.VolumeAttachment.self) {
+            simulation.change(StorageV1.VolumeAttachment.self, ObjectKey(attachment.metadata)) {
+                $0.metadata.finalizers = ["example.org/attacher"]
+            }
+        }
+        simulation.delete(CoreV1.Pod.resource, Self.key("one"))
+        simulation.settle()
+        #expect(self.nodes(simulation) == ["n1"])
+    }
+
+    @Test func aDriverThatComesToNeedAttachingGetsAttachments() {
+        var simulation = self.simulation(attachRequired: false)
+        self.run("one", on: "n1", &simulation)
+        #expect(self.nodes(simulation).isEmpty)
+        simulation.change(StorageV1.CSIDriver.self, ObjectKey(name: "d")) { $0.spec.attachRequired = true }
+        simulation.settle()
+        #expect(self.nodes(simulation) == ["n1"])
     }
 
     @Test func twoVolumesOfOneDiskAreOnOneNodeAtATime() {

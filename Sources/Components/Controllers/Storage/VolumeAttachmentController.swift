@@ -51,8 +51,6 @@ package struct VolumeAttachmentController: Controller {
         let pod: CoreV1.Pod
         let volume: CoreV1.PersistentVolume
 
-        var isShared: Bool { self.volume.spec.accessModes.contains { $0 == .readWriteMany || $0 == .readOnlyMany } }
-
         func failure(_ step: String, _ cause: String) -> EventNote {
             let message = "\(step) for volume \"\(self.volume.metadata.name)\" \(cause)"
             return EventNote(object: self.pod, type: .warning, reason: "FailedAttachVolume", message: message)
@@ -85,10 +83,11 @@ package struct VolumeAttachmentController: Controller {
                 return [change.metadata.name] + (others ?? []).prefix(1).map(\.metadata.name)
             },
             Self.watch(StorageV1.CSIDriver.resource) { change, world in
-                let own = world.list(StorageV1.VolumeAttachment.self).filter {
-                    $0.spec.attacher == change.metadata.name
+                // A driver may come back with another `attachRequired`.
+                let volumes = world.list(CoreV1.PersistentVolume.self).filter {
+                    $0.spec.persistentVolumeSource.csi?.driver == change.metadata.name
                 }
-                return own.compactMap(\.spec.source.persistentVolumeName)
+                return volumes.map(\.metadata.name)
             },
             Self.watch(CoreV1.Node.resource) { change, world in
                 guard change.old.map(Hold.init) != change.new.map(Hold.init) else { return [] }
@@ -154,9 +153,14 @@ package struct VolumeAttachmentController: Controller {
             result.events += waiting.map { $0.failure("AttachVolume.Attach failed", ": \(error.message)") }
         }
         var attached = Set(present.map(\.spec.nodeName))
-        var isShared = attached.allSatisfy { (usesByNode[$0] ?? []).allSatisfy(\.isShared) }
+        // A node may still have the disk mounted after its last pod, so the attachment's own volume counts too.
+        let exclusive = Set(volumes.filter { !$0.isShared }.map(\.metadata.name))
+        var isShared = present.allSatisfy { attachment in
+            !exclusive.contains(attachment.spec.source.persistentVolumeName ?? "")
+                && (usesByNode[attachment.spec.nodeName] ?? []).allSatisfy(\.volume.isShared)
+        }
         for (node, waiting) in usesByNode.sorted(by: { $0.key < $1.key }) where !attached.contains(node) {
-            let mayShare = isShared && waiting.allSatisfy(\.isShared)
+            let mayShare = isShared && waiting.allSatisfy(\.volume.isShared)
             // A volume that only one node may have goes to the next node once it is detached.
             guard let use = waiting.first, attached.isEmpty || mayShare else {
                 let holders = attached.flatMap { usesByNode[$0] ?? [] }.map(\.pod)
@@ -270,4 +274,9 @@ package struct VolumeAttachmentController: Controller {
             $0.spec.source.persistentVolumeName = volume.metadata.name
         }
     }
+}
+
+extension CoreV1.PersistentVolume {
+    /// True if several nodes may have the volume at a time.
+    fileprivate var isShared: Bool { self.spec.accessModes.contains { $0 == .readWriteMany || $0 == .readOnlyMany } }
 }
