@@ -45,7 +45,8 @@ import Wire
                 kubelet.pods.update(pod)
                 _ = try await kubelet.wait(for: pod) { $0.phase == "Running" }
                 try await eventually { try await kubelet.log(pod).contains("full") }
-                #expect(try await Self.manager(kubelet).evictBeyondLimits(except: []) == [pod.metadata.uid])
+                let manager = try Self.manager(kubelet)
+                async let _ = manager.enforceLimits()
                 let status = try await kubelet.wait(for: pod) { $0.phase == "Failed" }
                 #expect(status.reason == "Evicted")
                 #expect(status.message == "Usage of EmptyDir volume \"scratch\" exceeds the limit \"2Mi\". ")
@@ -66,7 +67,8 @@ import Wire
                 kubelet.pods.update(pod)
                 _ = try await kubelet.wait(for: pod) { $0.phase == "Running" }
                 try await eventually { try await kubelet.log(pod).contains("full") }
-                #expect(try await Self.manager(kubelet).evictBeyondLimits(except: []) == [pod.metadata.uid])
+                let manager = try Self.manager(kubelet)
+                async let _ = manager.enforceLimits()
                 let status = try await kubelet.wait(for: pod) { $0.phase == "Failed" }
                 #expect(status.reason == "Evicted")
                 let text = "Pod ephemeral local storage usage exceeds the total limit of containers 2Mi. "
@@ -90,7 +92,8 @@ import Wire
                 kubelet.pods.update(pod)
                 _ = try await kubelet.wait(for: pod) { $0.phase == "Running" }
                 try await eventually { try await kubelet.log(pod).contains("full") }
-                #expect(try await Self.manager(kubelet).evictBeyondLimits(except: []) == [pod.metadata.uid])
+                let manager = try Self.manager(kubelet)
+                async let _ = manager.enforceLimits()
                 let status = try await kubelet.wait(for: pod) { $0.phase == "Failed" }
                 #expect(status.reason == "Evicted")
                 try await kubelet.delete(pod)

@@ -125,8 +125,9 @@ struct EvictionManager: Sendable {
         let all = self.pods.pods.filter { !evicted.contains($0.metadata.uid) }
         let usage = await reader.read(all, withFiles: isDisk)
         // A pod that has filled the disk beyond its own limits goes for that reason, and nobody else for it.
-        if isDisk, let uid = self.evictBeyondLimits(all.filter(self.isLimited), usage).first {
-            return (uid, Self.immediateGrace)
+        for pod in all where isDisk && self.isLimited(pod) {
+            let uid = pod.metadata.uid
+            if self.evictIfBeyondLimits(pod, usage[uid] ?? PodUsage()) { return (uid, Self.immediateGrace) }
         }
         guard let victim = EvictionRanking(resource: resource, usage: usage).ranked(all).first else {
             self.context.logger.warning(
@@ -167,39 +168,42 @@ struct EvictionManager: Sendable {
 
     // MARK: Limits
 
-    /// Enforces the pods' own limits on storage until cancelled. This is a loop of its own, since a pod with very many
-    /// files takes long to measure, and must not hold up the relief of memory.
-    func enforceLimits() async {
-        var evicted: Set<String> = []
-        while !Task.isCancelled {
-            evicted = evicted.filter { !self.isOver(uid: $0) }
-            evicted.formUnion(await self.evictBeyondLimits(except: evicted))
-            try? await self.context.clock.tick(every: Self.interval)
-        }
+    /// The UIDs of the pods whose files are being measured.
+    private final class Measurements: Sendable {
+        let pods = Mutex<Set<String>>([])
     }
 
-    /// Evicts the pods that exceed their own local storage limits.
-    /// - Returns: their UIDs.
-    func evictBeyondLimits(except evicted: Set<String>) async -> [String] {
-        let limited = self.pods.pods.filter { self.isLimited($0) && !evicted.contains($0.metadata.uid) }
-        guard !limited.isEmpty else { return [] }
-        let usage = await PodUsageReader(context: self.context).read(limited, withFiles: true)
-        return self.evictBeyondLimits(limited, usage)
+    /// Enforces the pods' own limits on storage until cancelled. A pod with very many files takes long to measure. So
+    /// each is measured by a task of its own, and holds up neither other pods nor the relief of memory.
+    func enforceLimits() async {
+        let reader = PodUsageReader(context: self.context)
+        let measuring = Measurements()
+        await withDiscardingTaskGroup { group in
+            while !Task.isCancelled {
+                let due = self.pods.pods.filter { pod in
+                    self.isLimited(pod) && measuring.pods.withLock { $0.insert(pod.metadata.uid).inserted }
+                }
+                let usage = due.isEmpty ? [:] : await reader.read(due, withFiles: false)
+                for pod in due {
+                    group.addTask {
+                        self.evictIfBeyondLimits(pod, await reader.addingFiles(of: pod, to: usage[pod.metadata.uid]))
+                        measuring.pods.withLock { _ = $0.remove(pod.metadata.uid) }
+                    }
+                }
+                try? await self.context.clock.tick(every: Self.interval)
+            }
+        }
     }
 
     private func isLimited(_ pod: CoreV1.Pod) -> Bool {
         StorageLimits.areSet(in: pod.spec) && !EvictionRanking.isCritical(pod) && !self.isOver(uid: pod.metadata.uid)
     }
 
-    private func evictBeyondLimits(_ limited: [CoreV1.Pod], _ usage: [String: PodUsage]) -> [String] {
-        var uids: [String] = []
-        for pod in limited {
-            let used = usage[pod.metadata.uid] ?? PodUsage()
-            guard let message = StorageLimits.excess(of: pod, used) else { continue }
-            // The fault is the pod's own, so a Job that ignores disruptions must not retry it for ever.
-            self.evict(pod, message, grace: Self.immediateGrace, isDisruption: false)
-            uids.append(pod.metadata.uid)
-        }
-        return uids
+    /// Returns true if it has evicted the pod.
+    @discardableResult private func evictIfBeyondLimits(_ pod: CoreV1.Pod, _ usage: PodUsage) -> Bool {
+        guard let message = StorageLimits.excess(of: pod, usage) else { return false }
+        // The fault is the pod's own, so a Job that ignores disruptions must not retry it for ever.
+        self.evict(pod, message, grace: Self.immediateGrace, isDisruption: false)
+        return true
     }
 }

@@ -40,15 +40,20 @@ struct PodUsageReader: Sendable {
             result[uid, default: PodUsage()].processes += Int64(clamping: stats.linux.process.processCount.value)
         }
         guard withFiles else { return result }
-        let measured = await pods.mapAtOnce { [result] pod -> PodUsage in
-            var usage = result[pod.metadata.uid] ?? PodUsage()
-            await BlockingWork.attempt("measure local storage", for: BlockingWork.Pod(pod), timeout: Self.timeout) {
-                await self.addFiles(of: pod, to: &usage)
-            }
-            return usage
+        let measured = await pods.mapAtOnce { [result] pod in
+            await self.addingFiles(of: pod, to: result[pod.metadata.uid])
         }
         for (pod, usage) in zip(pods, measured) { result[pod.metadata.uid] = usage }
         return result
+    }
+
+    /// Returns a pod's usage with that of its files, as far as they answer. That can take long.
+    func addingFiles(of pod: CoreV1.Pod, to usage: PodUsage?) async -> PodUsage {
+        var usage = usage ?? PodUsage()
+        await BlockingWork.attempt("measure local storage", for: BlockingWork.Pod(pod), timeout: Self.timeout) {
+            await self.addFiles(of: pod, to: &usage)
+        }
+        return usage
     }
 
     /// Measures the logs of a pod's running containers, its volumes on the disk, and the files that it can write to.
