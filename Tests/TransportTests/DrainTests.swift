@@ -151,9 +151,10 @@ import TransportTestSupport
     }
 
     /// A plugin binds its socket in its container, where the kubelet's directory has a shorter path.
-    @Test func aSocketWithALongPathIsReached() async throws {
+    /// SwiftNIO takes 103 bytes, and the kernel 107.
+    @Test(arguments: [103, 104, 107, 108, 200]) func aSocketWithALongPathIsReached(length: Int) async throws {
         let path = "/tmp/martlet-\(UInt64.random(in: 0 ... .max)).sock"
-        let long = path + String(repeating: "-", count: 150)
+        let long = path + String(repeating: "-", count: length - path.utf8.count)
         try await TestServer.run(address: .unix(path: path)) { _, response in
             try await response.respond(status: 204)
         } _: { (_) async throws in

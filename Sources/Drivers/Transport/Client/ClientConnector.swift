@@ -90,7 +90,7 @@ struct ClientConnector: Sendable {
     private static func connect(_ bootstrap: ClientBootstrap, toSocketAt path: String, on loop: any EventLoop)
         -> EventLoopFuture<any Channel>
     {
-        guard Deputy.current != nil || path.utf8.count > UnixSocket.pathBytesMax else {
+        guard Deputy.current != nil || (try? SocketAddress(unixDomainSocketPath: path)) == nil else {
             return bootstrap.connect(unixDomainSocketPath: path)
         }
         do {
