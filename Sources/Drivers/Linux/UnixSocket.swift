@@ -4,7 +4,7 @@ internal import Glibc
 /// Unix domain stream sockets.
 package enum UnixSocket {
     /// The longest path that a socket's address holds (unix(7)).
-    package static let pathBytesMax = 107
+    private static let pathBytesMax = 107
 
     /// Returns a non-blocking listening socket. The path must not exist.
     package static func listen(at path: String, backlog: Int32 = 64) throws(SyscallError) -> Descriptor {
@@ -18,7 +18,7 @@ package enum UnixSocket {
 
     /// Returns a connected, non-blocking socket. Throws instead of waiting if the listener's queue is full.
     ///
-    /// The path may be longer than `pathBytesMax`, as when a container has bound the socket under a shorter one.
+    /// The path may be longer than an address holds, as when a container has bound the socket under a shorter one.
     package static func connectAtOnce(to path: String) throws(SyscallError) -> Descriptor {
         let handle = path.utf8.count > Self.pathBytesMax ? try Descriptor(path: path, [.pathOnly]) : nil
         defer { withExtendedLifetime(handle) {} }

@@ -86,13 +86,10 @@ struct ClientConnector: Sendable {
         return promise.futureResult
     }
 
-    /// SwiftNIO cannot reach a socket with a long path, nor ask the deputy of a process that has given up root.
+    /// SwiftNIO's own way cannot reach a socket with a long path, nor ask the deputy of a process without root.
     private static func connect(_ bootstrap: ClientBootstrap, toSocketAt path: String, on loop: any EventLoop)
         -> EventLoopFuture<any Channel>
     {
-        guard Deputy.current != nil || (try? SocketAddress(unixDomainSocketPath: path)) == nil else {
-            return bootstrap.connect(unixDomainSocketPath: path)
-        }
         do {
             return bootstrap.withConnectedSocket(try UnixSocket.connectAtOnce(to: path).duplicate())
         } catch {
