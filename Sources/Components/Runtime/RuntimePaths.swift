@@ -28,6 +28,8 @@ struct RuntimePaths: Sendable {
     var bundles: String { self.state + "/containers" }
     var networkNamespaces: String { self.state + "/netns" }
     var sockets: String { self.state + "/s" }
+    /// The longest state directory. SwiftNIO takes 103 bytes for a socket's path, and a shim's name there has 32.
+    static let stateBytesMax = 103 - "/s/".utf8.count - 32
     /// The OCI runtime's own state.
     var ociState: String { self.state + "/oci" }
     func ociState(of id: String) -> String { "\(self.ociState)/\(ShimTable.namespace)/\(id)" }

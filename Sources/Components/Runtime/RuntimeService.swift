@@ -15,6 +15,13 @@ package final class RuntimeService: Sendable {
     {
         self.configuration = configuration
         self.logger = logger
+        guard configuration.state.utf8.count <= RuntimePaths.stateBytesMax else {
+            throw RuntimeError(
+                .invalidArgument,
+                "the state directory \(configuration.state) has too long a path for the sockets of pods; "
+                    + "choose one of at most \(RuntimePaths.stateBytesMax) bytes"
+            )
+        }
         try Files.makeDirectories(configuration.root, mode: 0o700)
         try Files.makeDirectories(configuration.state, mode: 0o711)
         self.engine = try RuntimeEngine(configuration, clock: clock, logger: logger)
