@@ -539,7 +539,7 @@ let package = Package(
         tests("DNSMessagesTests", ["Core", "DNSMessages", "TestSupport"], exclude: ["Transcripts"]),
         tests("VolumeCopiesTests", ["VolumeCopies"]),
         tests("LinuxTests", ["CLinux", "Linux"]),
-        tests("BlockingTests", ["Linux", "Blocking"]),
+        tests("BlockingTests", ["Core", "Linux", "Blocking", "TestSupport"]),
         tests("StateFilesTests", ["Linux", "StateFiles"]),
         tests("LogsTests", ["Core", "Logs", logging]),
         tests("IdentityTests", ["Core", "Identity"]),

@@ -186,10 +186,11 @@ struct KubeletFixture {
             resources: resources
         )
         let layout = CgroupLayout(try context.system.mountTable())
-        let provider = StatsProvider(context: context, csi: csi, cgroups: layout, startedAt: context.clock.now())
+        let provider = StatsProvider(context: context, csi: csi, cgroups: layout)
         let pods = PodManager(tools: tools, admission: admission, references: nil)
         try await withThrowingTaskGroup(of: Void.self) { group in
             group.addTask { await pods.run() }
+            group.addTask { await provider.directories.run() }
             group.addTask {
                 await RuntimeWatcher(context: context, pods: pods).run()
             }

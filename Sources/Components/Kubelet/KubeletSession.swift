@@ -116,7 +116,9 @@ final class KubeletSession: Sendable {
     func run() async throws {
         try await self.tools.cgroups?.start()
         let cgroups = CgroupLayout(try self.context.system.mountTable())
-        let server = try self.makeServer(cgroups: cgroups)
+        let stats = StatsProvider(context: self.context, csi: self.tools.csi, cgroups: cgroups)
+        let client = self.cluster?.client
+        let server = try KubeletServing(context: self.context, provider: stats, pods: self.pods, client: client)
         let port = try await server?.bind() ?? 0
         try await withThrowingTaskGroup(of: Void.self) { group in
             group.addLoop("pod admission") { await self.pods.run() }
@@ -144,6 +146,7 @@ final class KubeletSession: Sendable {
             }
             self.guardNode(cgroups: cgroups, in: &group)
             self.serveResources(in: &group)
+            group.addPart("directory sizes") { await stats.directories.run() }
             if let server { group.addPart("server") { try await server.run() } }
             if let health = try HealthServer(self.context.configuration, logger: self.context.logger) {
                 group.addPart("health server") { try await health.run() }
@@ -153,7 +156,7 @@ final class KubeletSession: Sendable {
                     path: path,
                     context: self.context,
                     pods: self.pods,
-                    client: self.cluster?.client,
+                    client: client,
                     cluster: self.cluster?.api
                 )
                 // Static pods must be known before the orphan cleaner runs, or it would remove them.
@@ -169,17 +172,6 @@ final class KubeletSession: Sendable {
             // `waitForAll` is not used, because it reports a failed part only after all others have ended too.
             for try await _ in group {}
         }
-    }
-
-    private func makeServer(cgroups: CgroupLayout) throws -> KubeletServing? {
-        let provider = StatsProvider(
-            context: self.context,
-            csi: self.tools.csi,
-            cgroups: cgroups,
-            startedAt: self.context.clock.now()
-        )
-        let client = self.cluster?.client
-        return try KubeletServing(context: self.context, provider: provider, pods: self.pods, client: client)
     }
 
     /// Starts image garbage collection, eviction, the report of stuck pods and graceful node shutdown.

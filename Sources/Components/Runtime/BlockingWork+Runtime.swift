@@ -3,6 +3,8 @@ extension BlockingWork.Pool {
     static let plugins = Self("plugins", threadsMax: 16)
     /// The pool that unpacks layers. Half of it is for those that are complete, which never wait for a registry.
     static let layers = Self("layers", threadsMax: 2 * ImageWorkers.arrivalsMax)
+    /// The pool that measures containers' writable layers.
+    static let walks = Self("writable layers", threadsMax: 8)
 }
 
 extension BlockingWork.Pod {

@@ -16,6 +16,15 @@ struct PodStats {
     /// The host paths of the pod's volumes, by name.
     let places: [String: String]
 
+    /// A volume whose file system answers.
+    private struct Volume {
+        let spec: CoreV1.Volume
+        let place: String
+        let system: FileSystemUsage
+        /// A claim or a share is reported as a whole file system instead, because walking it would take too long.
+        let isWalked: Bool
+    }
+
     /// - Parameter isShort: leaves out everything but processors and memory.
     func make(isShort: Bool) async -> JSONValue {
         let metadata = self.pod.metadata
@@ -26,6 +35,8 @@ struct PodStats {
             ],
             "startTime": StatsFields.time(start),
         ]
+        let volumes = isShort ? [] : await self.answeringVolumes()
+        if !isShort { await self.measureDirectories(volumes: volumes) }
         var containers: [JSONValue] = []
         var used = DirectoryUsage()
         let root = self.context.configuration.rootDirectory
@@ -33,8 +44,7 @@ struct PodStats {
         for stats in self.containers {
             var fields = self.common(stats)
             if !isShort {
-                let directory = self.paths.logs + "/" + stats.attributes.metadata.name
-                let logs = await self.provider.usage(ofDirectory: directory, self.pod) ?? DirectoryUsage()
+                let logs = self.provider.directories[self.logs(of: stats)]?.usage ?? DirectoryUsage()
                 let layer = stats.writableLayer
                 fields["io"] = self.fields.io(psi: StatsFields.psi(stats.io.psi))
                 fields["rootfs"] = .object(
@@ -55,8 +65,8 @@ struct PodStats {
         result["io"] = self.fields.io(psi: StatsFields.psi(usage.io.psi))
         let named = [usage.network.defaultInterface].filter { !$0.name.isEmpty } + usage.network.interfaces
         result["network"] = self.fields.network(named.map(NetworkCounters.init))
-        let volumes = await self.volumes(&used)
-        result["volume"] = volumes.isEmpty ? nil : .array(volumes)
+        let volumeStats = await self.stats(of: volumes, addingTo: &used)
+        result["volume"] = volumeStats.isEmpty ? nil : .array(volumeStats)
         used.add(await self.provider.usage(ofEntry: self.paths.hostsFile, self.pod))
         result["ephemeral-storage"] = .object(self.fields.files(used, on: system))
         result["process_stats"] = ["process_count": StatsFields.number(usage.process.processCount.value)]
@@ -64,6 +74,14 @@ struct PodStats {
     }
 
     private var paths: PodPaths { PodPaths(self.context.configuration, self.pod.metadata) }
+
+    private func logs(of stats: CRI.ContainerStats) -> String { self.paths.logs + "/" + stats.attributes.metadata.name }
+
+    /// Asks for the logs and the volumes at once, so that their timeouts do not add up.
+    private func measureDirectories(volumes: [Volume]) async {
+        let paths = self.containers.map(self.logs) + volumes.filter(\.isWalked).map(\.place)
+        await self.provider.directories.refresh(paths.map { .init($0, of: BlockingWork.Pod(self.pod)) })
+    }
 
     private func common(_ stats: CRI.ContainerStats) -> JSONObject {
         let start = self.createdAt[stats.attributes.id] ?? self.fields.now
@@ -85,31 +103,43 @@ struct PodStats {
         )
     }
 
-    /// Returns the stats of the pod's volumes, except hostPath ones and those that do not answer. The usage of
-    /// ConfigMap volumes and disk-backed emptyDirs is added to `used`.
-    private func volumes(_ used: inout DirectoryUsage) async -> [JSONValue] {
-        var volumes: [JSONValue] = []
+    /// The pod's volumes, except hostPath ones and those that do not answer.
+    private func answeringVolumes() async -> [Volume] {
+        var volumes: [Volume] = []
         for volume in self.pod.spec.volumes {
             let source = volume.volumeSource
             guard source.hostPath == nil, let place = self.places[volume.name] else { continue }
-            guard let own = await self.provider.usage(ofVolumeAt: place, self.pod) else { continue }
-            var fields: JSONObject
-            if let claim = self.pod.claimName(of: volume) {
-                // A PVC is reported as a whole file system, because walking it would take too long.
-                fields = self.fields.files(own)
-                fields["pvcRef"] = ["name": .string(claim), "namespace": .string(self.pod.metadata.namespace)]
-            } else if source.nfs != nil || source.iscsi != nil {
-                fields = self.fields.files(own)
-            } else {
-                guard var files = await self.provider.usage(ofDirectory: place, self.pod) else { continue }
-                files.add(await self.provider.usage(ofEntry: place, self.pod))
-                if source.configMap != nil || source.emptyDir?.medium.isEmpty == true { used.add(files) }
-                fields = self.fields.files(files, on: own)
-            }
-            fields["name"] = .string(volume.name)
-            volumes.append(.object(fields))
+            guard let system = await self.provider.usage(ofVolumeAt: place, self.pod) else { continue }
+            let isWalked = self.pod.claimName(of: volume) == nil && source.nfs == nil && source.iscsi == nil
+            volumes.append(Volume(spec: volume, place: place, system: system, isWalked: isWalked))
         }
         return volumes
+    }
+
+    /// Returns the stats of volumes, except those whose first walk has not ended. The usage of ConfigMap volumes and
+    /// disk-backed emptyDirs is added to `used`.
+    private func stats(of volumes: [Volume], addingTo used: inout DirectoryUsage) async -> [JSONValue] {
+        var result: [JSONValue] = []
+        for volume in volumes {
+            var fields: JSONObject
+            if volume.isWalked {
+                guard let measure = self.provider.directories[volume.place] else { continue }
+                var files = measure.usage
+                files.add(await self.provider.usage(ofEntry: volume.place, self.pod))
+                let source = volume.spec.volumeSource
+                if source.configMap != nil || source.emptyDir?.medium.isEmpty == true { used.add(files) }
+                fields = self.fields.files(files, on: volume.system)
+                fields["time"] = StatsFields.time(measure.time)
+            } else {
+                fields = self.fields.files(volume.system)
+            }
+            if let claim = self.pod.claimName(of: volume.spec) {
+                fields["pvcRef"] = ["name": .string(claim), "namespace": .string(self.pod.metadata.namespace)]
+            }
+            fields["name"] = .string(volume.spec.name)
+            result.append(.object(fields))
+        }
+        return result
     }
 }
 

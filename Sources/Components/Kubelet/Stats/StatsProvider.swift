@@ -11,9 +11,23 @@ struct StatsProvider: Sendable {
     let startedAt: Instant
     let rates = UsageRates()
     let processes = ContainerProcesses()
+    /// The sizes of the pods' logs and of their volumes on the node's disk.
+    let directories: DirectorySizes
 
     /// The time for which stats and metrics wait for a pod whose files do not answer.
     private static let timeout = Duration.seconds(2)
+
+    init(context: KubeletContext, csi: CSIMounter?, cgroups: CgroupLayout) {
+        self.context = context
+        self.csi = csi
+        self.cgroups = cgroups
+        self.startedAt = context.clock.now()
+        self.directories = DirectorySizes(clock: context.clock, ageMax: .zero) { directory in
+            await BlockingWork.attempt("measure directories", for: directory.pod, timeout: Self.timeout) {
+                try? await FileThreads.run { DirectoryUsage.of(directory.path) }
+            }
+        }
+    }
 
     /// The file system usage of a pod's volume: as its driver says, if it does, or else as the kernel does.
     /// - Returns: nil if the volume does not answer.
@@ -24,11 +38,6 @@ struct StatsProvider: Sendable {
             if let usage = await self.csi?.usage(at: place, ofPod: directory) { return usage }
             return try? await FileThreads.run { try system.usage(ofFileSystemAt: place) }
         }
-    }
-
-    /// The usage of one of a pod's directories; nil if it does not answer.
-    func usage(ofDirectory path: String, _ pod: CoreV1.Pod) async -> DirectoryUsage? {
-        await self.measuring(pod) { try? await FileThreads.run { DirectoryUsage.of(path) } }
     }
 
     /// The usage of one of a pod's files, or of a directory without its contents; none if it does not answer.

@@ -5,31 +5,50 @@ internal import Linux
 struct StatsCollector: Sendable {
     let context: RuntimeContext
     let records: RecordStore
-    let layers: WritableLayers
+    /// The sizes of the containers' writable layers.
+    let layers: DirectorySizes
+
+    /// This is a little less than the ten seconds between two checks of the kubelet.
+    private static let layerAgeMax = Duration.seconds(8)
 
     init(context: RuntimeContext, records: RecordStore) {
         self.context = context
         self.records = records
-        self.layers = WritableLayers(clock: context.clock)
+        self.layers = DirectorySizes(clock: context.clock, ageMax: Self.layerAgeMax) { layer in
+            try? await BlockingWork.run(.walks) { DirectoryUsage.of(layer.path) }
+        }
     }
 
-    /// Measures the writable layers of some containers, for the stats that follow.
-    func measureLayers(of containers: [ContainerRecord]) async {
-        await self.layers.refresh(containers.map(self.layer))
+    /// The stats of some containers, in their order.
+    func stats(of containers: [ContainerRecord]) async throws -> [CRI.ContainerStats] {
+        await self.measureLayers(of: containers)
+        return try await BlockingWork.run { containers.map(self.readStats) }
     }
 
-    /// Measures the writable layers of some pods' running containers, for the stats that follow.
-    func measureLayers(of pods: [SandboxRecord]) async {
-        let containers = pods.flatMap { self.records.containers(ofSandbox: $0.id) }
-        await self.measureLayers(of: containers.filter { $0.state == .running })
+    /// The stats of some pods, in their order.
+    func stats(of pods: [SandboxRecord]) async throws -> [CRI.PodSandboxStats] {
+        await self.measureLayers(of: pods.flatMap(self.runningContainers))
+        return try await BlockingWork.run { pods.map { self.readStats(of: $0, interfaces: self.interfaces(of: $0)) } }
     }
 
-    private func layer(of record: ContainerRecord) -> WritableLayers.Layer {
-        WritableLayers.Layer(directory: self.context.paths.containerFiles(record.id) + "/upper", pod: record.sandboxID)
+    /// The metrics of some pods and of their containers.
+    func metrics(of pods: [SandboxRecord]) async throws -> [CRI.PodSandboxMetrics] {
+        await self.measureLayers(of: pods.flatMap(self.runningContainers))
+        return try await BlockingWork.run { pods.map(self.readMetrics) }
     }
+
+    private func runningContainers(of pod: SandboxRecord) -> [ContainerRecord] {
+        self.records.containers(ofSandbox: pod.id).filter { $0.state == .running }
+    }
+
+    private func measureLayers(of containers: [ContainerRecord]) async {
+        await self.layers.refresh(containers.map { .init(self.layer(of: $0), of: BlockingWork.Pod($0)) })
+    }
+
+    private func layer(of record: ContainerRecord) -> String { self.context.paths.containerFiles(record.id) + "/upper" }
 
     /// The stats of a container, from its control group and its layer. Blocking.
-    func stats(of record: ContainerRecord) -> CRI.ContainerStats {
+    private func readStats(of record: ContainerRecord) -> CRI.ContainerStats {
         let time = self.context.now
         let usage = CgroupUsage(group: record.cgroup, layout: self.context.host.cgroups)
         let config = record.config
@@ -57,13 +76,8 @@ struct StatsCollector: Sendable {
         }
     }
 
-    /// The stats of a pod. Blocking.
-    func stats(of record: SandboxRecord) -> CRI.PodSandboxStats {
-        self.stats(of: record, interfaces: self.interfaces(of: record))
-    }
-
-    /// Returns the stats of a pod whose interface counters have already been read.
-    private func stats(of record: SandboxRecord, interfaces: [NetworkCounters]) -> CRI.PodSandboxStats {
+    /// The stats of a pod whose interface counters have already been read. Blocking.
+    private func readStats(of record: SandboxRecord, interfaces: [NetworkCounters]) -> CRI.PodSandboxStats {
         let time = self.context.now
         let usage = CgroupUsage(group: record.cgroupParent, layout: self.context.host.cgroups)
         let config = record.config
@@ -85,8 +99,7 @@ struct StatsCollector: Sendable {
                     $0.timestamp = time
                     $0.processCount = Self.value(usage.processes)
                 }
-                $0.containers = self.records.containers(ofSandbox: record.id)
-                    .filter { $0.state == .running }.map(self.stats)
+                $0.containers = self.runningContainers(of: record).map(self.readStats)
             }
         }
     }
@@ -100,9 +113,9 @@ struct StatsCollector: Sendable {
     }
 
     /// The metrics of a pod and of its containers. Blocking.
-    func metrics(of record: SandboxRecord) -> CRI.PodSandboxMetrics {
+    private func readMetrics(of record: SandboxRecord) -> CRI.PodSandboxMetrics {
         let interfaces = self.interfaces(of: record)
-        let stats = self.stats(of: record, interfaces: interfaces).linux
+        let stats = self.readStats(of: record, interfaces: interfaces).linux
         let metadata = record.config.metadata
         let usage = MetricFamily.Usage(
             cpu: stats.cpu,

@@ -183,8 +183,7 @@ struct CRIService: Sendable {
         let engine = self.engine
         router.register(Methods.containerStats) { request, _ in
             let record = try Self.container(engine, request.containerId)
-            await engine.collector.measureLayers(of: [record])
-            let stats = try await BlockingWork.run { engine.collector.stats(of: record) }
+            let stats = try await engine.collector.stats(of: [record])[0]
             return CRI.ContainerStatsResponse { $0.stats = stats }
         }
         router.register(Methods.listContainerStats) { request, _ in
@@ -193,8 +192,7 @@ struct CRIService: Sendable {
                 record.state == .running && record.id.hasPrefix(filter.id)
                     && record.sandboxID.hasPrefix(filter.podSandboxId)
             }
-            await engine.collector.measureLayers(of: records)
-            let stats = try await BlockingWork.run { records.map(engine.collector.stats) }
+            let stats = try await engine.collector.stats(of: records)
             return CRI.ListContainerStatsResponse { $0.stats = stats }
         }
         router.register(Methods.podSandboxStats) { request, _ in
@@ -202,8 +200,7 @@ struct CRIService: Sendable {
             else {
                 throw RuntimeError(.notFound, "sandbox \(request.podSandboxId) not found")
             }
-            await engine.collector.measureLayers(of: [record])
-            let stats = try await BlockingWork.run { engine.collector.stats(of: record) }
+            let stats = try await engine.collector.stats(of: [record])[0]
             return CRI.PodSandboxStatsResponse { $0.stats = stats }
         }
         router.register(Methods.listPodSandboxStats) { request, _ in
@@ -211,8 +208,7 @@ struct CRIService: Sendable {
             let records = engine.records.sandboxes.all(with: filter.labelSelector).filter { record in
                 record.isReady && record.id.hasPrefix(filter.id)
             }
-            await engine.collector.measureLayers(of: records)
-            let stats = try await BlockingWork.run { records.map(engine.collector.stats) }
+            let stats = try await engine.collector.stats(of: records)
             return CRI.ListPodSandboxStatsResponse { $0.stats = stats }
         }
     }
@@ -223,9 +219,7 @@ struct CRIService: Sendable {
             CRI.ListMetricDescriptorsResponse { $0.descriptors = MetricFamily.all.map(\.descriptor) }
         }
         router.register(Methods.listPodSandboxMetrics) { _, _ in
-            let records = engine.records.sandboxes.all.filter(\.isReady)
-            await engine.collector.measureLayers(of: records)
-            let metrics = try await BlockingWork.run { records.map(engine.collector.metrics) }
+            let metrics = try await engine.collector.metrics(of: engine.records.sandboxes.all.filter(\.isReady))
             return CRI.ListPodSandboxMetricsResponse { $0.podMetrics = metrics }
         }
     }
