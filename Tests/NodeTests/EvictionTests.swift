@@ -152,6 +152,37 @@ import Wire
         }
     }
 
+    @Test func aDiskThatWasShortCostsPodsUntilTheMinimumReclaimIsFree() async throws {
+        try await RuntimeFixture.run { runtime in
+            try await runtime.importBusybox()
+            let threshold = EvictionThreshold(
+                signal: .nodeFSAvailable,
+                value: .amount(Quantity(1, format: .binarySI)),
+                minReclaim: .amount(Quantity(1000 << 40, format: .binarySI))
+            )
+            let cluster = KubeletFixture.Cluster()
+            try await KubeletFixture.run(runtime, cluster, configure: { $0.evictionThresholds = [threshold] }) {
+                kubelet in
+                let pod = kubelet.pod("only", "sleep 600")
+                kubelet.pods.update(pod)
+                _ = try await kubelet.wait(for: pod) { $0.phase == "Running" }
+                let manager = try Self.manager(kubelet)
+                var state = manager.begin()
+                await manager.look(&state)
+                #expect(state.evicted.isEmpty)
+
+                var full = NodeUsage()
+                full.readings[.nodeFSAvailable] = NodeUsage.Reading(available: 0, capacity: 1 << 30)
+                _ = state.machine.observe(full, now: kubelet.context.clock.steady())
+                await manager.look(&state)
+                #expect(state.evicted == [pod.metadata.uid])
+                let status = try await kubelet.wait(for: pod) { $0.phase == "Failed" }
+                #expect(status.reason == "Evicted")
+                try await kubelet.delete(pod)
+            }
+        }
+    }
+
     @Test func aShortNodeEvictsItsGreediestPodAndRefusesNewOnes() async throws {
         try await RuntimeFixture.run { runtime in
             try await runtime.importBusybox()
@@ -171,7 +202,7 @@ import Wire
                 }
                 let reader = PodUsageReader(context: kubelet.context)
                 try await eventually {
-                    let usage = await reader.read([], withFiles: false)
+                    let usage = await reader.readContainers()
                     return usage[greedy.metadata.uid].map { $0.memoryBytes > 30 << 20 } ?? false
                 }
                 let manager = try Self.manager(kubelet)

@@ -68,7 +68,7 @@ struct EvictionManager: Sendable {
         state.leaving = nil
         guard let shortage, let victim = await self.relieve(shortage, except: state.evicted) else { return }
         state.evicted.insert(victim.uid)
-        state.leaving = (victim.uid, now + victim.grace + Self.evictionTime)
+        state.leaving = (victim.uid, self.context.clock.steady() + victim.grace + Self.evictionTime)
     }
 
     private func nodeUsage(imageFS: String?) async -> NodeUsage {
@@ -105,30 +105,53 @@ struct EvictionManager: Sendable {
         await self.images.removeAllUnused()
     }
 
+    /// A pod whose end is to relieve the node, with the time that it has to stop.
+    private typealias Victim = (uid: String, grace: Duration)
+
     /// Reclaims the resource that is short.
-    /// - Returns: the evicted pod and its grace period; nil if no eviction was needed or possible.
-    private func relieve(
-        _ shortage: EvictionMachine.Shortage,
-        except evicted: Set<String>
-    ) async -> (uid: String, grace: Duration)? {
-        let resource = shortage.resource
-        self.announce("Attempting to reclaim \(resource)")
-        let reader = PodUsageReader(context: self.context)
-        let isDisk = shortage.threshold.signal.pressure == .disk
-        if isDisk {
-            await self.removeGarbage()
-            let threshold = shortage.threshold
-            let reading = await self.nodeUsage(imageFS: self.images.mountPoint()).readings[threshold.signal]
-            guard let reading, threshold.isMet(by: reading) else { return nil }
-            await reader.awaitLayers()
-        }
-        let all = self.pods.pods.filter { !evicted.contains($0.metadata.uid) }
-        let usage = await reader.read(all, withFiles: isDisk)
+    /// - Returns: nil if no eviction was needed or possible.
+    private func relieve(_ shortage: EvictionMachine.Shortage, except evicted: Set<String>) async -> Victim? {
+        self.announce("Attempting to reclaim \(shortage.resource)")
+        if shortage.threshold.signal.pressure == .disk { return await self.relieveDisk(shortage, except: evicted) }
+        let candidates = self.candidates(except: evicted)
+        let usage = await PodUsageReader(context: self.context).readContainersAndProcesses()
+        guard await self.persists(shortage) else { return nil }
+        return self.evictFirst(of: candidates, for: shortage, usage: usage)
+    }
+
+    private func relieveDisk(_ shortage: EvictionMachine.Shortage, except evicted: Set<String>) async -> Victim? {
+        await self.removeGarbage()
+        guard await self.persists(shortage) else { return nil }
+        let candidates = self.candidates(except: evicted)
+        let usage = await PodUsageReader(context: self.context).readDisk(of: candidates)
+        guard await self.persists(shortage) else { return nil }
         // A pod that has filled the disk beyond its own limits goes for that reason, and nobody else for it.
-        for pod in all where isDisk && self.isLimited(pod) {
+        for pod in candidates where self.isLimited(pod) {
             let uid = pod.metadata.uid
             if self.evictIfBeyondLimits(pod, usage[uid] ?? PodUsage()) { return (uid, Self.immediateGrace) }
         }
+        return self.evictFirst(of: candidates, for: shortage, usage: usage)
+    }
+
+    private func candidates(except uids: Set<String>) -> [CoreV1.Pod] {
+        self.pods.pods.filter { !uids.contains($0.metadata.uid) }
+    }
+
+    /// Measures the node again. Collecting garbage and measuring pods take time, in which a shortage may end.
+    private func persists(_ shortage: EvictionMachine.Shortage) async -> Bool {
+        let threshold = shortage.threshold
+        let imageFS = threshold.signal.pressure == .disk ? await self.images.mountPoint() : nil
+        let reading = await self.nodeUsage(imageFS: imageFS).readings[threshold.signal]
+        return reading.map { threshold.isMet(by: $0, withReclaim: true) } ?? false
+    }
+
+    /// Evicts the pod that ranks first for a shortage.
+    private func evictFirst(
+        of all: [CoreV1.Pod],
+        for shortage: EvictionMachine.Shortage,
+        usage: [String: PodUsage]
+    ) -> Victim? {
+        let resource = shortage.resource
         guard let victim = EvictionRanking(resource: resource, usage: usage).ranked(all).first else {
             self.context.logger.warning(
                 "eviction threshold met, but no pod can be evicted",
@@ -137,6 +160,8 @@ struct EvictionManager: Sendable {
             return nil
         }
         let uid = victim.metadata.uid
+        // It has ended while it was measured, and what it frees may be enough.
+        if self.isOver(uid: uid) { return (uid, .zero) }
         let message = EvictionMessage.shortage(shortage, pod: victim, usage: usage[uid] ?? PodUsage())
         let soft = Duration.wished(
             seconds: min(
@@ -168,7 +193,7 @@ struct EvictionManager: Sendable {
 
     // MARK: Limits
 
-    /// The UIDs of the pods whose files are being measured.
+    /// The UIDs of the pods whose files are being measured, or which are stopping for what was measured.
     private final class Measurements: Sendable {
         let pods = Mutex<Set<String>>([])
     }
@@ -180,13 +205,15 @@ struct EvictionManager: Sendable {
         let measuring = Measurements()
         await withDiscardingTaskGroup { group in
             while !Task.isCancelled {
+                measuring.pods.withLock { $0 = $0.filter { !self.isOver(uid: $0) } }
                 let due = self.pods.pods.filter { pod in
                     self.isLimited(pod) && measuring.pods.withLock { $0.insert(pod.metadata.uid).inserted }
                 }
-                let usage = due.isEmpty ? [:] : await reader.read(due, withFiles: false)
+                let usage = due.isEmpty ? [:] : await reader.readContainers()
                 for pod in due {
                     group.addTask {
-                        self.evictIfBeyondLimits(pod, await reader.addingFiles(of: pod, to: usage[pod.metadata.uid]))
+                        let usage = await reader.addingFiles(of: pod, to: usage[pod.metadata.uid])
+                        if self.evictIfBeyondLimits(pod, usage) { return }
                         measuring.pods.withLock { _ = $0.remove(pod.metadata.uid) }
                     }
                 }
@@ -200,7 +227,7 @@ struct EvictionManager: Sendable {
     }
 
     /// Returns true if it has evicted the pod.
-    @discardableResult private func evictIfBeyondLimits(_ pod: CoreV1.Pod, _ usage: PodUsage) -> Bool {
+    private func evictIfBeyondLimits(_ pod: CoreV1.Pod, _ usage: PodUsage) -> Bool {
         guard let message = StorageLimits.excess(of: pod, usage) else { return false }
         // The fault is the pod's own, so a Job that ignores disruptions must not retry it for ever.
         self.evict(pod, message, grace: Self.immediateGrace, isDisruption: false)

@@ -9,23 +9,50 @@ struct PodUsageReader: Sendable {
     private static let timeout = Duration.seconds(5)
     /// The age up to which the size of a writable layer is good enough to choose a victim.
     private static let layerAgeMax = Duration.seconds(60)
+    /// The runtime itself waits five seconds for its walks at each try.
+    private static let layerRetries = 12
+
+    /// The runtime's figures for the containers of all pods, by the pods' UIDs.
+    func readContainers() async -> [String: PodUsage] { Self.usage(in: await self.containerStats()) }
+
+    /// The same, with the pods' numbers of processes.
+    func readContainersAndProcesses() async -> [String: PodUsage] {
+        var result = await self.readContainers()
+        for stats in (try? await self.context.cri.listPodSandboxStats()) ?? [] {
+            guard let uid = stats.attributes.labels[KubernetesLabel.podUID] else { continue }
+            result[uid, default: PodUsage()].processes += Int64(clamping: stats.linux.process.processCount.value)
+        }
+        return result
+    }
+
+    /// All that some pods have on the node's disk, by their UIDs. That can take long.
+    func readDisk(of pods: [CoreV1.Pod]) async -> [String: PodUsage] {
+        let containers = Self.usage(in: await self.containerStatsWithLayers())
+        let measured = await pods.mapAtOnce { pod in
+            (pod.metadata.uid, await self.addingFiles(of: pod, to: containers[pod.metadata.uid]))
+        }
+        return Dictionary(measured) { first, _ in first }
+    }
+
+    private func containerStats() async -> [CRI.ContainerStats] {
+        (try? await self.context.cri.listContainerStats()) ?? []
+    }
 
     /// Waits, for about a minute at most, until the runtime has measured all writable layers. It answers without those
     /// that take long, and the pod with the most files would then seem to have none.
-    func awaitLayers() async {
+    private func containerStatsWithLayers() async -> [CRI.ContainerStats] {
         let oldest = (self.context.clock.now() - Self.layerAgeMax).nanosecondsSinceEpoch
-        for _ in 0..<12 {
-            let all = (try? await self.context.cri.listContainerStats()) ?? []
-            if all.allSatisfy({ $0.writableLayer.timestamp >= oldest }) { return }
+        var all = await self.containerStats()
+        for _ in 0..<Self.layerRetries where all.contains(where: { $0.writableLayer.timestamp < oldest }) {
             try? await self.context.clock.sleep(for: .seconds(1))
+            all = (try? await self.context.cri.listContainerStats()) ?? all
         }
+        return all
     }
 
-    /// The runtime's usage stats for all pods, by UID. `withFiles` adds their files on the node's disk, which requires
-    /// a directory walk.
-    func read(_ pods: [CoreV1.Pod], withFiles: Bool) async -> [String: PodUsage] {
+    private static func usage(in containers: [CRI.ContainerStats]) -> [String: PodUsage] {
         var result: [String: PodUsage] = [:]
-        for stats in (try? await self.context.cri.listContainerStats()) ?? [] {
+        for stats in containers {
             guard let uid = stats.attributes.labels[KubernetesLabel.podUID] else { continue }
             let container = PodUsage.Container(
                 name: stats.attributes.metadata.name,
@@ -35,15 +62,6 @@ struct PodUsageReader: Sendable {
             result[uid, default: PodUsage()].containers.append(container)
             result[uid]?.inodes += Int64(clamping: stats.writableLayer.inodesUsed.value)
         }
-        for stats in (try? await self.context.cri.listPodSandboxStats()) ?? [] {
-            guard let uid = stats.attributes.labels[KubernetesLabel.podUID] else { continue }
-            result[uid, default: PodUsage()].processes += Int64(clamping: stats.linux.process.processCount.value)
-        }
-        guard withFiles else { return result }
-        let measured = await pods.mapAtOnce { [result] pod in
-            await self.addingFiles(of: pod, to: result[pod.metadata.uid])
-        }
-        for (pod, usage) in zip(pods, measured) { result[pod.metadata.uid] = usage }
         return result
     }
 
