@@ -11,18 +11,22 @@ import Testing
 struct RegistryLoginsTests {
     private static func users(_ patterns: [String], for image: String) -> [String] {
         let auths = JSONObject(patterns.map { ($0, ["username": .string($0)]) })
-        return RegistryLogins(.object(auths)).find(for: image).map(\.auth.username)
+        return RegistryLogins(.object(auths)).find(for: image).map(\.username)
     }
 
     private static func logins(inSecrets texts: String..., for image: String) -> [CRI.AuthConfig] {
-        var logins = RegistryLogins(nil)
+        Self.pullSecrets(texts, for: image).credentials.map(\.auth)
+    }
+
+    private static func pullSecrets(_ texts: [String], for image: String) -> PullSecretLogins {
+        var logins = PullSecretLogins(for: image)
         for text in texts {
             var secret = CoreV1.Secret()
             secret.type = .dockerconfigjson
             secret.data = [".dockerconfigjson": Array(text.utf8)]
-            logins.add(secret, for: image)
+            logins.add(secret)
         }
-        return logins.find(for: image).map(\.auth)
+        return logins
     }
 
     @Test(arguments: [
@@ -58,6 +62,8 @@ struct RegistryLoginsTests {
         let own = #"{"auths": {"r.test": {"username": "ann"}}}"#
         let users = Self.logins(inSecrets: many, own, many, for: "r.test/app").map(\.username)
         #expect(users.count == 32 && users.first == "ann")
+        #expect(Self.pullSecrets([many, own], for: "r.test/app").hasDroppedSome)
+        #expect(!Self.pullSecrets([many, own], for: "other.example/app").hasDroppedSome)
     }
 
     @Test func keysCountInAnyCase() {

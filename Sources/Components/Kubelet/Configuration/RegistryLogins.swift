@@ -1,7 +1,6 @@
 internal import Core
 internal import Documents
 internal import Glibc
-internal import KubernetesAPI
 
 /// Credentials for registries, each under a pattern of the images that it is for. Pure.
 ///
@@ -39,65 +38,50 @@ struct RegistryLogins: Sendable {
         }
     }
 
+    /// A login in Docker's format, with the images that it is for.
+    struct Entry: Sendable {
+        let pattern: Pattern
+        let login: JSONValue
+
+        /// The field `auth`, which is `username:password` in Base64, counts before the fields of those names.
+        func auth(for image: String) -> CRI.AuthConfig {
+            let encoded = (self.login[folded: "auth"]?.string ?? "").filter { !$0.isNewline }
+            let decoded = String(decoding: Base64.decodeUnpadded(encoded) ?? [], as: UTF8.self)
+            let (username, password) = decoded.cut(at: ":")
+            return CRI.AuthConfig {
+                $0.username = password == nil ? self.login[folded: "username"]?.string ?? "" : username
+                $0.password = password ?? self.login[folded: "password"]?.string ?? ""
+                $0.identityToken = self.login[folded: "identitytoken"]?.string ?? ""
+                $0.serverAddress = RegistryLogins.host(of: image)
+            }
+        }
+    }
+
     /// The hosts under which `docker login` saves the credentials for Docker Hub.
     private static let hubHosts = ["index.docker.io", "registry-1.docker.io"]
 
-    /// The most logins of a pod's Secrets that are tried for one image. Each costs a pull.
-    private static let triesMax = 32
-
-    /// A login, with the name and the UID of the pull Secret that it is from, if any.
-    private typealias Entry = (pattern: Pattern, login: JSONValue, secret: String)
-
-    private var entries: [Entry]
+    let entries: [Entry]
 
     /// Reads a map from patterns to logins, such as `auths` in Docker's `config.json`.
-    init(_ auths: JSONValue?, secret: String = "") {
-        self.entries = (auths?.object?.members ?? []).map { Entry(Pattern($0.key), $0.value, secret) }
+    init(_ auths: JSONValue?) {
+        self.entries = (auths?.object?.members ?? []).map { Entry(pattern: Pattern($0.key), login: $0.value) }
     }
 
-    /// Adds the logins of a pull Secret, and keeps only the most specific ones for an image. The Secret has either of
-    /// Docker's formats; one that is malformed or of another type has no logins.
-    mutating func add(_ secret: CoreV1.Secret, for image: String) {
-        let identity = "\(secret.metadata.namespace)/\(secret.metadata.name)/\(secret.metadata.uid)"
-        self.entries += Self(Self.auths(in: secret), secret: identity).entries
-        self.entries = Array(self.entries(for: image).prefix(Self.triesMax))
+    /// Returns the credentials to try for an image, the most specific first.
+    func find(for image: String) -> [CRI.AuthConfig] {
+        Self.select(self.entries, for: image, by: \.pattern).map { $0.auth(for: image) }
     }
 
-    private static func auths(in secret: CoreV1.Secret) -> JSONValue? {
-        func document(_ key: String) -> JSONValue? { secret.data[key].flatMap { try? JSONParser.parse($0) } }
-        switch secret.type {
-        case .dockerconfigjson: return document(".dockerconfigjson")?[folded: "auths"]
-        case .dockercfg: return document(".dockercfg")
-        default: return nil
-        }
-    }
-
-    /// Returns the credentials to try for an image, the most specific first, each with the identity of its Secret.
-    func find(for image: String) -> [(auth: CRI.AuthConfig, secret: String)] {
-        self.entries(for: image).map { (Self.auth(of: $0.login, host: Self.host(of: image)), $0.secret) }
-    }
-
-    /// The entries under Docker Hub's other names count only if no pattern matches.
-    private func entries(for image: String) -> [Entry] {
+    /// Returns the items whose patterns match an image, the most specific first. Those under Docker Hub's other names
+    /// count only if no pattern matches.
+    static func select<Item>(_ items: [Item], for image: String, by pattern: (Item) -> Pattern) -> [Item] {
         let repository = Self.repository(of: image)
-        var found = self.entries.filter { $0.pattern.matches(repository) }
+        var found = items.filter { pattern($0).matches(repository) }
         if found.isEmpty, repository.hasPrefix("docker.io/") {
-            found = self.entries.filter { Self.hubHosts.contains($0.pattern.text) }
+            found = items.filter { Self.hubHosts.contains(pattern($0).text) }
         }
         // In this order, a longer path comes before its beginning, and a name before a glob.
-        return found.sorted { $0.pattern.text > $1.pattern.text }
-    }
-
-    /// The field `auth`, which is `username:password` in Base64, counts before the fields of those names.
-    private static func auth(of login: JSONValue, host: String) -> CRI.AuthConfig {
-        let encoded = (login[folded: "auth"]?.string ?? "").filter { !$0.isNewline }
-        let (username, password) = String(decoding: Base64.decodeUnpadded(encoded) ?? [], as: UTF8.self).cut(at: ":")
-        return CRI.AuthConfig {
-            $0.username = password == nil ? login[folded: "username"]?.string ?? "" : username
-            $0.password = password ?? login[folded: "password"]?.string ?? ""
-            $0.identityToken = login[folded: "identitytoken"]?.string ?? ""
-            $0.serverAddress = host
-        }
+        return found.sorted { pattern($0).text > pattern($1).text }
     }
 
     /// Returns an image's registry: `docker.io` for `nginx`, and `host:5000` for `host:5000/x`.

@@ -47,7 +47,7 @@ final class NodeCredentials: Sendable {
         var result: (found: [CRI.AuthConfig], failed: [String]) = ([], [])
         for (source, outcome) in outcomes {
             do {
-                result.found += try outcome.get().find(for: image).map(\.auth)
+                result.found += try outcome.get().find(for: image)
                 self.logger.succeeded(to: "get registry credentials", source)
             } catch {
                 result.failed.append(source)

@@ -119,7 +119,7 @@ extension PodOperation {
     /// The credentials for the image's registry from the pod's `imagePullSecrets`, the most specific first.
     private func credentials(for image: String) async -> [Credential] {
         let namespace = self.pod.metadata.namespace
-        var logins = RegistryLogins(nil)
+        var logins = PullSecretLogins(for: image)
         var names: Set<String> = []
         for reference in self.pod.spec.imagePullSecrets where names.insert(reference.name).inserted && !Task.isCancelled
         {
@@ -131,9 +131,15 @@ extension PodOperation {
                 self.tools.cluster.record(event, about: self.pod)
                 continue
             }
-            GuardedWork(pod: self.pod).run { logins.add(secret, for: image) }
+            GuardedWork(pod: self.pod).run { logins.add(secret) }
         }
-        return logins.find(for: image).map { auth, secret in
+        if logins.hasDroppedSome {
+            let text =
+                "The image pull secrets have more than \(PullSecretLogins.triesMax) logins for the image \"\(image)\"; "
+                + "only the most specific ones are tried."
+            self.tools.cluster.record(.warning("TooManyImagePullLogins", text), about: self.pod)
+        }
+        return logins.credentials.map { auth, secret in
             // A copy of the Secret has the same content, and a Secret whose password was changed the same identity.
             let content = [auth.serverAddress, auth.username, auth.password, auth.identityToken]
             return Credential(auth: auth, proofs: [HashName.sha256(content.joined(separator: "\n")), secret])
