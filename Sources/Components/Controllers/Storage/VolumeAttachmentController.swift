@@ -79,8 +79,8 @@ package struct VolumeAttachmentController: Controller {
         [
             Self.watch(CoreV1.PersistentVolume.resource, indexes: [Self.byDisk]) { change, world in
                 // If the volume that stood for a disk has gone, the next one takes over.
-                let others = change.old.map { Self.volumes(ofDiskOf: CoreV1.PersistentVolume(underlying: $0), world) }
-                return [change.metadata.name] + (others ?? []).prefix(1).map(\.metadata.name)
+                let old = change.old.map { CoreV1.PersistentVolume(underlying: $0) }
+                return [change.metadata.name, old.flatMap { Self.firstName(ofDiskOf: $0, world) }].compactMap { $0 }
             },
             Self.watch(StorageV1.CSIDriver.resource) { change, world in
                 // A driver may come back with another `attachRequired`.
@@ -123,8 +123,7 @@ package struct VolumeAttachmentController: Controller {
         Watch(resource, indexes: indexes) { change, world in
             Set(volumes(change, world)).subtracting([""]).sorted().map { name in
                 let volume = world.get(CoreV1.PersistentVolume.self, ObjectKey(name: name))
-                let names = volume.map { Self.volumes(ofDiskOf: $0, world).map(\.metadata.name) }
-                return ObjectKey(name: names?.first ?? name)
+                return ObjectKey(name: volume.flatMap { Self.firstName(ofDiskOf: $0, world) } ?? name)
             }
         }
     }
@@ -187,6 +186,12 @@ package struct VolumeAttachmentController: Controller {
         return world.list(CoreV1.PersistentVolume.self, by: Self.byDisk, disk).sorted {
             $0.metadata.name < $1.metadata.name
         }
+    }
+
+    /// The first name among the PersistentVolumes that name the same disk as one; nil if it names none.
+    private static func firstName(ofDiskOf volume: CoreV1.PersistentVolume, _ world: borrowing World) -> String? {
+        guard let disk = Self.disk(of: volume) else { return nil }
+        return world.list(CoreV1.PersistentVolume.self, by: Self.byDisk, disk).map(\.metadata.name).min()
     }
 
     /// The attachments of some volumes, by name. Those that somebody else created are left alone.

@@ -86,8 +86,7 @@ final class AuditRecord: Sendable {
 
     /// The `sourceIPs`: addresses from proxy headers, then the connection's remote address.
     private var sources: [String] {
-        var sources = self.request.headers.all("x-forwarded-for").joined(separator: ",").split(separator: ",")
-            .map { $0.filter { $0 != " " } }
+        var sources = self.request.headers.items("x-forwarded-for")
         if let address = self.peer.remoteAddress, sources.last != address { sources.append(address) }
         return sources
     }
