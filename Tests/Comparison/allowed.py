@@ -20,7 +20,10 @@ def reason_for(subject, question, original, martlet):
     seen = {"question": question, "original": original, "martlet": martlet}
     for difference in SUBJECTS[subject].get("differences", []):
         patterns = {key: difference[key] for key in seen if key in difference}
-        if patterns and all(re.search(pattern, seen[key]) for key, pattern in patterns.items()):
+        if not patterns or not all(re.search(pattern, seen[key]) for key, pattern in patterns.items()):
+            continue
+        part = difference.get("only_in")
+        if part is None or re.sub(part, "", original) == re.sub(part, "", martlet):
             return difference["reason"]
     return None
 
