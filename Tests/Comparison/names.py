@@ -1,6 +1,7 @@
 """The cluster's DNS beside CoreDNS: Services and EndpointSlices, a Corefile, an upstream server, and queries."""
 import contextlib
 import random
+import socket
 import socketserver
 import threading
 
@@ -16,6 +17,8 @@ import dns.rrset
 from side import Subject, wait_for
 
 UPSTREAM_PORT, STUB_PORT, COREDNS_PORT, MARTLET_PORT = 5301, 5302, 5353, 10053
+# An AAAA record under the longest label that the seeds give to an endpoint.
+ADDRESS_RECORD_BYTES_MAX = 50
 TYPES = ["A"] * 6 + ["AAAA", "AAAA", "SRV", "SRV", "SRV", "TXT", "CNAME", "MX", "HTTPS", "ANY", "SOA", "NS", "PTR"]
 # The first label of an outside name says how the upstream server answers.
 OUTSIDE = ["one", "three", "many", "alias", "dangling", "missing", "empty", "failing", "refused", "short", "lost"]
@@ -200,6 +203,12 @@ class Upstream:
             server.shutdown()
 
 
+def query(name, kind, transport):
+    """The transport is TCP, UDP, or the size that a client offers by EDNS."""
+    extensions = {"use_edns": 0, "payload": transport} if isinstance(transport, int) else {}
+    return dns.message.make_query(name, kind, **extensions)
+
+
 def records(section, has_data=True):
     found = (f"{each.name} {dns.rdatatype.to_text(each.rdtype)}" + f" {data}" * has_data
              for each in section for data in each)
@@ -248,9 +257,16 @@ class Names(Subject):
         self.run(f"{{ '{self.programs}/coredns' -conf $D/Corefile > $D/coredns.log 2>&1 & }}")
 
     def ask(self, name, kind, transport="TCP"):
-        extensions = {"use_edns": 0, "payload": transport} if isinstance(transport, int) else {}
         send = dns.query.tcp if transport == "TCP" else dns.query.udp
-        return send(dns.message.make_query(name, kind, **extensions), "192.0.2.1", timeout=20, port=self.port)
+        return send(query(name, kind, transport), "192.0.2.1", timeout=20, port=self.port)
+
+    def is_full(self, name, kind, transport):
+        """True if the answer by UDP has no room for another address record."""
+        with socket.socket(type=socket.SOCK_DGRAM) as link:
+            link.settimeout(20)
+            link.sendto(query(name, kind, transport).to_wire(), ("192.0.2.1", self.port))
+            size = len(link.recv(65535))
+        return size + ADDRESS_RECORD_BYTES_MAX > (512 if transport == "UDP" else transport)
 
     def knows(self, name):
         with contextlib.suppress(OSError, dns.exception.Timeout):
@@ -275,10 +291,14 @@ class Names(Subject):
     def answers_to(self, questions):
         found = {}
         for question in questions:
-            name, kind = question["name"], question["type"]
-            response = self.ask(name, kind, question["transport"])
-            title = f"{name} {kind} by {question['transport']}"
+            name, kind, transport = question["name"], question["type"], question["transport"]
+            response = self.ask(name, kind, transport)
+            title = f"{name} {kind} by {transport}"
             found[title] = outline(response)
+            # Only then may Martlet have fewer additional records, which differences.toml checks by this mark.
+            may_be_cut = kind == "SRV" and transport != "TCP" and not response.flags & dns.flags.TC
+            if self.is_martlet and may_be_cut and self.is_full(name, kind, transport):
+                found[title] += " full"
             if response.answer and not response.flags & dns.flags.TC:
                 found[f"{title}: TTLs"] = lifetimes(response)
             if kind == "A" and len(response.answer) == 1 and 2 <= len(response.answer[0]) <= 3:
