@@ -28,7 +28,7 @@ TOOLCHAIN = $(eval TOOLCHAIN := $(find_toolchain))$(TOOLCHAIN)
 # The toolchain of releases. Run `make test-release` before changing it, since an optimizer can have faults of its own.
 SWIFT_VERSION := $(file < .swift-version)
 # The package manager calls the compilers through Sources/Packaging/Compilers/launcher.py.
-LAUNCHERS := $(CURDIR)/.build/toolchain/bin
+LAUNCHERS := $(CURDIR)/.build/make/toolchain/bin
 COMPILERS = $(TOOLCHAIN)/bin
 # The compiler spends an eighth of its time in glibc's allocator, and little in this one. The programs do not link it.
 ALLOCATOR := LD_PRELOAD=libjemalloc.so.2 MALLOC_CONF=thp:always,metadata_thp:always
@@ -36,7 +36,9 @@ ALLOCATOR := LD_PRELOAD=libjemalloc.so.2 MALLOC_CONF=thp:always,metadata_thp:alw
 SWIFT = env -u MAKEFLAGS -u MAKELEVEL -u MFLAGS -u SHLVL $(ALLOCATOR) \
     MARTLET_CACHE='$(MARTLET_CACHE)' MARTLET_TOOLCHAIN='$(COMPILERS)' \
     SWIFT_EXEC='$(LAUNCHERS)/swiftc' CC='$(LAUNCHERS)/clang' SWIFT_EXEC_MANIFEST='$(TOOLCHAIN)/bin/swiftc' swift
-COMMON_FLAGS := --force-resolved-versions -Xcc '-I$(CURDIR)/.build/headers'
+# Plain `swift build` and editors have .build. With other flags in the same folder, each would undo the work of the other.
+SCRATCH := --scratch-path .build/make
+COMMON_FLAGS := --force-resolved-versions -Xcc '-I$(CURDIR)/.build/make/headers'
 # Of what debuggers can know, the lines are enough. The package manager puts its own -g after any -Xcc flag, so that
 # only its own option spares the C sources theirs.
 COMMON_FLAGS += -debug-info-format none -Xswiftc -gline-tables-only
@@ -45,28 +47,28 @@ COMMON_FLAGS += -Xswiftc -Xllvm -Xswiftc $(shell grep -o -- '-dse-[a-z-]*=[0-9]*
 # Headers of the C++ library, precompiled once for each level of optimization.
 PRECOMPILE = '$(TOOLCHAIN)/bin/clang' -x c++-header -std=c++17 -fPIC -fblocks -fpch-instantiate-templates \
     -Xclang -fno-pch-timestamp '$(CURDIR)/Sources/Packaging/precompiled.h'
-precompiled = -Xcxx -include-pch -Xcxx '$(CURDIR)/.build/headers/$(1).pch'
+precompiled = -Xcxx -include-pch -Xcxx '$(CURDIR)/.build/make/headers/$(1).pch'
 # The index, and the compiler's checks of its own output, would take a fourth of the build's time.
-DEBUG_FLAGS := $(COMMON_FLAGS) $(call precompiled,O0) --disable-index-store \
+DEBUG_FLAGS := $(SCRATCH) $(COMMON_FLAGS) $(call precompiled,O0) --disable-index-store \
     -Xswiftc -Xfrontend -Xswiftc -disable-llvm-verify -Xswiftc -Xfrontend -Xswiftc -sil-verify-none
 # The Swift runtime is linked in, so that the programs run where there is no toolchain.
 OPTIMIZED_FLAGS := -c release --static-swift-stdlib $(COMMON_FLAGS)
 # With a section for each function the linker drops the unused ones, and puts those that every cluster runs side by side.
 HOT_SYMBOLS := Sources/Packaging/hot-symbols.gz
 OPTIMIZED_FLAGS += -Xswiftc -Xfrontend -Xswiftc -function-sections -Xcxx -ffunction-sections
-RELEASE_FLAGS := $(OPTIMIZED_FLAGS) $(call precompiled,O2) \
-    -Xlinker '--symbol-ordering-file=$(CURDIR)/.build/hot-symbols' -Xlinker --no-warn-symbol-ordering \
+RELEASE_FLAGS := $(SCRATCH) $(OPTIMIZED_FLAGS) $(call precompiled,O2) \
+    -Xlinker '--symbol-ordering-file=$(CURDIR)/.build/make/hot-symbols' -Xlinker --no-warn-symbol-ordering \
     -Xlinker '--script=$(CURDIR)/Sources/Packaging/unnamed-functions.ld'
 UP_FLAGS ?=
 PRODUCTS := martlet mctl containerd-shim-martlet-v1
 # It has the time at which the last complete release build began.
-RELEASE_STAMP := .build/release-stamp
-release_is_current = [ -x .build/release/martlet ] && [ -e $(RELEASE_STAMP) ] && \
+RELEASE_STAMP := .build/make/release-stamp
+release_is_current = [ -x .build/make/release/martlet ] && [ -e $(RELEASE_STAMP) ] && \
     [ -z "$$(find Makefile Package.swift Sources Generated -newer $(RELEASE_STAMP) -type f -not -name '*.md' -not -name '*.pyc' -print -quit)" ]
 # The optimized program if it is current, and else the quick one.
-CURRENT_PROGRAM = .build/$$($(release_is_current) && echo release || echo debug)/martlet
+CURRENT_PROGRAM = .build/make/$$($(release_is_current) && echo release || echo debug)/martlet
 # Either build can end a cluster.
-BUILT_PROGRAM = $(firstword $(wildcard .build/release/martlet .build/debug/martlet) martlet)
+BUILT_PROGRAM = $(firstword $(wildcard .build/make/release/martlet .build/make/debug/martlet) martlet)
 
 .PHONY: help deps prepare peers test-deps build release release-bench release-cross dist package install docs hot-symbols test-build test test-unit test-long test-release test-vm test-vm-named test-vm-storage test-vm-upgrade test-upgrade test-library test-small-machine test-cluster-run conformance critest lint format chaos invariants compare compare-bindings compare-node compare-release generate bench bench-store bench-api bench-scheduler bench-scale bench-node bench-cli bench-client bench-cluster bench-tunnel bench-develop bench-network bench-scrape bench-tls bench-restore soak pause outage simulate simulate-volumes fuzz up example stop reset
 
@@ -128,24 +130,24 @@ WEB := Sources/Components/Dashboard/Web
 # What every build needs first: the launchers, the dependencies' versions, and the commit for `martlet version`.
 prepare: deps .build/web/main.js $(if $(INSTALLED),,.build/web/libraries)
 	@command -v swiftc > /dev/null || { echo 'Install Swift $(SWIFT_VERSION), and put it on the PATH or into /opt/swift.' >&2; exit 2; }
-	@mkdir -p '$(LAUNCHERS)' .build/headers && ln -sfn '$(TOOLCHAIN)/lib' .build/toolchain/lib
+	@mkdir -p '$(LAUNCHERS)' .build/make/headers && ln -sfn '$(TOOLCHAIN)/lib' .build/make/toolchain/lib
 	@for name in swiftc clang; do printf '#!/bin/sh\nexec "%s" %s "$$@"\n' '$(CURDIR)/Sources/Packaging/Compilers/launcher.py' $$name | \
 	    install /dev/stdin '$(LAUNCHERS)'/$$name; done
 	@MARTLET_CACHE='$(MARTLET_CACHE)' Sources/Packaging/Compilers/cache.py
 	@Sources/Packaging/resolve.py
 	@line="#define MARTLET_COMMIT \"$$(git describe --always --dirty --abbrev=12 --exclude '*' 2>/dev/null || echo unknown)\""; \
-	    grep -qsxF "$$line" .build/headers/martlet_build.h || echo "$$line" > .build/headers/martlet_build.h
+	    grep -qsxF "$$line" .build/make/headers/martlet_build.h || echo "$$line" > .build/make/headers/martlet_build.h
 
 # Made at each build, in a second, as the headers of a new libstdc++ may have old dates.
-.build/headers/%.pch: prepare
+.build/make/headers/%.pch: prepare
 	@$(PRECOMPILE) -$* -o $@
 
 # The package manager does not know that the program's layout depends on these.
-.build/hot-symbols: $(HOT_SYMBOLS) Sources/Packaging/unnamed-functions.ld
-	@mkdir -p $(@D) && rm -f .build/release/martlet && gzip -dc $< > $@
+.build/make/hot-symbols: $(HOT_SYMBOLS) Sources/Packaging/unnamed-functions.ld
+	@mkdir -p $(@D) && rm -f .build/make/release/martlet && gzip -dc $< > $@
 
-build test-build: .build/headers/O0.pch
-release: .build/headers/O2.pch .build/hot-symbols
+build test-build: .build/make/headers/O0.pch
+release: .build/make/headers/O2.pch .build/make/hot-symbols
 
 build: deps ## Build the programs without optimization, as make up and make test do.
 	@for product in $(PRODUCTS); do $(SWIFT) build $(DEBUG_FLAGS) --product $$product; done 2>&1 | Sources/Packaging/progress.py programs
@@ -153,7 +155,7 @@ build: deps ## Build the programs without optimization, as make up and make test
 release: deps ## Build the optimized programs.
 	@[[ "$$(swiftc --version 2>&1)" = *'version $(SWIFT_VERSION) '* ]] || { echo "Optimized builds need Swift $(SWIFT_VERSION)." \
 	    "To try another, run make test-release SWIFT_VERSION=ITS-VERSION." >&2; exit 2; }
-	@[ -e .build/release/mctl ] || echo "The first optimized build takes 30 to 45 minutes of processor time," \
+	@[ -e .build/make/release/mctl ] || echo "The first optimized build takes 30 to 45 minutes of processor time," \
 	    "of which $$(nproc) cores share most."
 	@touch $(RELEASE_STAMP).new
 	for product in $(PRODUCTS); do $(SWIFT) build $(RELEASE_FLAGS) --product $$product; done
@@ -177,7 +179,7 @@ release-cross: COMPILERS = $(CROSS)/bin
 release-cross: prepare ## Compile the optimized programs for the other architecture, with the Swift of Debian unstable.
 	$(call install,$(DIST_PACKAGES))
 	MARTLET_TOOLCHAIN='$(TOOLCHAIN)/bin' $(DISTRIBUTION)/toolchain.py $(FOREIGN)
-	@$(PRECOMPILE) -O2 --target=$(CROSS_TRIPLE) --sysroot '$(CROSS)/sysroot' -o .build/headers/cross.pch
+	@$(PRECOMPILE) -O2 --target=$(CROSS_TRIPLE) --sysroot '$(CROSS)/sysroot' -o .build/make/headers/cross.pch
 	for product in $(PRODUCTS); do PKG_CONFIG_SYSROOT_DIR='$(CROSS)/sysroot' $(SWIFT) build $(OPTIMIZED_FLAGS) -Xcxx -fPIC $(call precompiled,cross) \
 	    --scratch-path '$(CROSS)' --triple $(CROSS_TRIPLE) --sdk '$(CROSS)/sysroot' --product $$product; done
 
@@ -193,7 +195,7 @@ install: package ## Install that package: martlet, mctl, their manual pages and 
 	$(SUDO) apt-get install -y -q --no-install-recommends --reinstall --allow-downgrades ./.build/package/martlet_*.deb
 
 # The pages link to each other by file name, which works in the repository. DocC wants its own form of links.
-docs: .build/headers/O0.pch ## Build the user guide and the libraries' reference as a static site in .build/docs.
+docs: .build/make/headers/O0.pch ## Build the user guide and the libraries' reference as a static site in .build/docs.
 	$(SWIFT) build $(DEBUG_FLAGS) --target ControllerTesting
 	rm -rf .build/{Guide.docc,archives,docs} && mkdir .build/archives && cp -r Sources/Guide.docc .build
 	sed -i -E 's/\]\(([A-Za-z]+)\.md\)/](doc:\1)/g' .build/Guide.docc/*.md
@@ -206,8 +208,8 @@ docs: .build/headers/O0.pch ## Build the user guide and the libraries' reference
 	@echo "Serve it with python3 -m http.server -b localhost -d .build/docs, at /documentation/martlet and /documentation/kubernetesapi."
 
 hot-symbols: package ## Record anew which functions a cluster runs; due when `make bench` shows more resident memory.
-	$(SUDO) Tests/Benchmarks/hot-symbols.py $(STATIC_PROGRAM) > .build/hot-symbols.new
-	gzip -9n < .build/hot-symbols.new > $(HOT_SYMBOLS)
+	$(SUDO) Tests/Benchmarks/hot-symbols.py $(STATIC_PROGRAM) > .build/make/hot-symbols.new
+	gzip -9n < .build/make/hot-symbols.new > $(HOT_SYMBOLS)
 
 lint: ## Hold the sources against .swift-format, the shell scripts against shellcheck, and Lua against luacheck.
 	$(call install,shellcheck lua-check python3)
@@ -280,7 +282,7 @@ test-webhooks: build ## Run the OPERATOR that was built from Tests/Release/opera
 
 test-small-machine: test-deps release ## Run the CRDs below CRDS=directory, 20 Helm releases and 30 pods in 256 MB.
 	@[ -d "$(CRDS)" ] || { echo "name a directory of CRDs with CRDS=DIRECTORY" >&2; exit 2; }
-	$(SUDO) env PATH="$(CURDIR)/.build/tools/bin:$$PATH" Tests/Release/small-machine.sh .build/release/martlet '$(CRDS)'
+	$(SUDO) env PATH="$(CURDIR)/.build/tools/bin:$$PATH" Tests/Release/small-machine.sh .build/make/release/martlet '$(CRDS)'
 
 test-cluster-run: build ## Run RUNS commands in clusters of their own, eight at a time, kill a tenth, and look for what they leave.
 	$(call install,jq procps)
@@ -320,10 +322,10 @@ compare-release: ## List what the running cluster's API lacks of a Kubernetes re
 
 # The tests make it again elsewhere (GENERATED=...) with the plugin that is built (PLUGIN=...) and compare.
 GENERATED ?= Generated
-PLUGIN ?= .build/debug/protoc-gen-martlet
+PLUGIN ?= .build/make/debug/protoc-gen-martlet
 PROTOS = $(shell cd Protos && find . -name '*.proto' -not -path './martlet/*' -printf '%P\n' | LC_ALL=C sort)
 
-generate: $(if $(filter Generated,$(GENERATED)),.build/headers/O0.pch) ## Make Generated/ from Protos/ again.
+generate: $(if $(filter Generated,$(GENERATED)),.build/make/headers/O0.pch) ## Make Generated/ from Protos/ again.
 	[ "$(GENERATED)" != Generated ] || $(SWIFT) build $(DEBUG_FLAGS) --product protoc-gen-martlet
 	rm -rf $(GENERATED) && mkdir -p $(GENERATED)/Descriptors $(GENERATED)/Messages $(GENERATED)/RPCMessages
 	protoc-c -IProtos -I/usr/include --c_out=$(GENERATED)/Descriptors \
@@ -336,7 +338,7 @@ SEED ?= 1
 SEEDS ?= $(if $(HOURS),100,1000)
 
 SIMULATED = RAFT_SEED=$$seed RAFT_SEEDS=$(SEEDS) SIMULATION_SEED=$$seed SIMULATION_SEEDS=$(SEEDS) \
-    MARTLET_TEST_HARNESS=1 .build/debug/martletPackageTests.xctest --testing-library swift-testing \
+    MARTLET_TEST_HARNESS=1 .build/make/debug/martletPackageTests.xctest --testing-library swift-testing \
     --no-parallel --filter 'RaftClusterTests|StoreSimulationTests.StoreSimulationTests'
 
 simulate: test-build ## Run Raft and the store through SEEDS simulated clusters with faults, from SEED on; or anew for HOURS.
@@ -352,7 +354,7 @@ endif
 BOUNDS ?= 2,8
 
 simulate-volumes: test-build ## Play all sequences of events against the decisions about a volume's copies; BOUNDS=NODES,LENGTH.
-	VOLUME_BOUNDS=$(BOUNDS) MARTLET_TEST_HARNESS=1 .build/debug/martletPackageTests.xctest --testing-library swift-testing \
+	VOLUME_BOUNDS=$(BOUNDS) MARTLET_TEST_HARNESS=1 .build/make/debug/martletPackageTests.xctest --testing-library swift-testing \
 	    --filter VolumeCopiesTests.ExhaustiveTests
 
 FUZZ_TARGETS ?= $(shell sed -n 's/^    case \([a-zA-Z0-9]*\)$$/\1/p' Tests/Fuzzing/FuzzTarget.swift)
@@ -366,69 +368,69 @@ fuzz: prepare ## Look for bytes that a reader mishandles, FUZZ_SECONDS for each 
 	        -timeout=10 -rss_limit_mb=2048 -print_final_stats=1 -artifact_prefix=$$samples/ $$kept $$samples; done
 
 bench: release-bench ## Print what the release build costs and how fast it is; idle disk writes beside those of the programs in KUBERNETES=directory.
-	.build/release/martlet-bench cluster $(if $(KUBERNETES),--kubernetes-programs $(KUBERNETES))
+	.build/make/release/martlet-bench cluster $(if $(KUBERNETES),--kubernetes-programs $(KUBERNETES))
 
 bench-store: peers release-bench ## Print this store's costs and rates beside those of Debian's etcd; QUICK=1 for a short look.
-	.build/release/martlet-bench store $(if $(QUICK),--seconds 1 --restart-keys 100000 --failovers 1,--seconds 10)
+	.build/make/release/martlet-bench store $(if $(QUICK),--seconds 1 --restart-keys 100000 --failovers 1,--seconds 10)
 
 # The flags that bench-api and bench-node share. FLAGS sets sizes, which martlet-bench lists with --help.
 COMPARISON = $(if $(KUBERNETES),--kubernetes-programs $(KUBERNETES)) $(if $(FORMER),--former $(FORMER)) \
     $(if $(ROUNDS),--rounds $(ROUNDS)) $(if $(ROWS),--rows $(ROWS)) --results .build/$@.tsv $(FLAGS)
 
 bench-api: peers release-bench ## Print this API server's costs and rates, beside those of the programs in KUBERNETES=directory and of the martlet FORMER.
-	.build/release/martlet-bench api $(if $(QUICK),--seconds 0.3 --pods 1000 --large 50 --crowd 1000) \
+	.build/make/release/martlet-bench api $(if $(QUICK),--seconds 0.3 --pods 1000 --large 50 --crowd 1000) \
 	    $(if $(filter command,$(origin KUBECONFIG)),--kubeconfig $(KUBECONFIG)) $(if $(PID),--pid $(PID)) $(COMPARISON)
 
 bench-scheduler: release-bench ## Print the scheduler's rates and costs on NODES hollow nodes, and beside them those of process PID on KUBECONFIG's server.
-	.build/release/martlet-bench scheduler $(if $(NODES),--nodes $(NODES)) \
+	.build/make/release/martlet-bench scheduler $(if $(NODES),--nodes $(NODES)) \
 	    $(if $(PID),--kubeconfig $(KUBECONFIG) --pid $(PID))
 
 bench-scale: release-bench ## Print the control plane's costs and latencies with 5,000 hollow nodes and 150,000 pods; QUICK=1 for a tenth, FLAGS=--help for more.
-	.build/release/martlet-bench scale $(if $(QUICK),--nodes 500 --seconds 30) $(FLAGS)
+	.build/make/release/martlet-bench scale $(if $(QUICK),--nodes 500 --seconds 30) $(FLAGS)
 
 bench-node: test-deps release-bench ## Print the costs and times of a node and its runtime, beside those of containerd, the programs in KUBERNETES=directory and the martlet FORMER.
-	$(SUDO) env PATH="$(CURDIR)/.build/tools/bin:$$PATH" .build/release/martlet-bench node $(if $(QUICK),--pods 5 --cri-together 10 --pulls 1) $(COMPARISON)
+	$(SUDO) env PATH="$(CURDIR)/.build/tools/bin:$$PATH" .build/make/release/martlet-bench node $(if $(QUICK),--pods 5 --cri-together 10 --pulls 1) $(COMPARISON)
 
 bench-cli: test-deps release ## Print the time and memory that mctl needs beside kubectl, and what the dashboard costs; QUICK=1 spares the idle minutes.
 	$(call install,time)
-	$(SUDO) env QUICK=$(QUICK) Tests/Benchmarks/cli.sh .build/release/martlet .build/tools/bin/kubectl
+	$(SUDO) env QUICK=$(QUICK) Tests/Benchmarks/cli.sh .build/make/release/martlet .build/tools/bin/kubectl
 
 bench-client: peers release ## Print what an informer on 10,000 pods of the kube-apiserver in KUBERNETES=directory costs, beside CLIENT_GO=program (Tests/Benchmarks/informer.go), and the example operator's memory.
 	$(call install,python3 openssl)
 	for product in informer-bench WebsiteOperator; do $(SWIFT) build $(RELEASE_FLAGS) --product $$product; done
-	$(SUDO) Tests/Benchmarks/informer.py .build/release $(if $(KUBERNETES),--kubernetes $(KUBERNETES)) \
+	$(SUDO) Tests/Benchmarks/informer.py .build/make/release $(if $(KUBERNETES),--kubernetes $(KUBERNETES)) \
 	    $(if $(CLIENT_GO),--client-go $(CLIENT_GO)) $(if $(QUICK),--pods 1000) $(FLAGS)
 
 bench-cluster: peers release ## Print what nodes cost to start and join, the pod network's rates, and the pauses of failovers; NODES join at once.
 	$(call install,iperf3 iputils-ping)
-	$(SUDO) Tests/Benchmarks/cluster.sh .build/release/martlet $(NODES)
+	$(SUDO) Tests/Benchmarks/cluster.sh .build/make/release/martlet $(NODES)
 
 bench-tunnel: peers release ## Print the rates of exec and logs behind NAT beside the direct ones, and the time to come back after a new address.
-	$(SUDO) Tests/Benchmarks/tunnel.sh .build/release/martlet
+	$(SUDO) Tests/Benchmarks/tunnel.sh .build/make/release/martlet
 
 bench-develop: peers release-bench ## Print the costs of named clusters, copies and envtest (ENVTEST=program of Tests/Benchmarks/envtest.go), beside the programs in KUBERNETES=directory.
-	$(SUDO) env KUBERNETES='$(KUBERNETES)' ENVTEST='$(ENVTEST)' Tests/Benchmarks/develop.sh .build/release/martlet
+	$(SUDO) env KUBERNETES='$(KUBERNETES)' ENVTEST='$(ENVTEST)' Tests/Benchmarks/develop.sh .build/make/release/martlet
 
 bench-network: peers release ## Print the costs of Services (beside those of KUBE_PROXY=path), policies, DNS (beside COREDNS=path), ingress and waking; QUICK=1 for a short look.
 	$(call install,python3 openssl dnsperf dnsmasq-base)
-	$(SUDO) env QUICK=$(QUICK) KUBE_PROXY=$(KUBE_PROXY) COREDNS=$(COREDNS) Tests/Benchmarks/network.sh .build/release/martlet $(PARTS)
+	$(SUDO) env QUICK=$(QUICK) KUBE_PROXY=$(KUBE_PROXY) COREDNS=$(COREDNS) Tests/Benchmarks/network.sh .build/make/release/martlet $(PARTS)
 
 bench-scrape: peers release ## Print what a scrape of a node with 100 pods costs, beside the kubelet and kube-apiserver in KUBERNETES=directory.
-	$(SUDO) Tests/Benchmarks/scrape.sh .build/release/martlet $(KUBERNETES)
+	$(SUDO) Tests/Benchmarks/scrape.sh .build/make/release/martlet $(KUBERNETES)
 
 bench-tls: peers release ## Print a node's idle memory and the costs of a TLS connection and a webhook call, beside those of the martlet FORMER.
 	$(call install,python3 openssl)
-	$(SUDO) Tests/Benchmarks/tls.py .build/release/martlet $(FORMER)
+	$(SUDO) Tests/Benchmarks/tls.py .build/make/release/martlet $(FORMER)
 
 bench-restore: peers release ## Print the time to restore 1 GiB, beside etcd and the kube-apiserver in KUBERNETES=directory, and a worker's time to follow.
-	$(SUDO) env $(if $(QUICK),MEGABYTES=100) Tests/Benchmarks/restore.sh .build/release/martlet $(KUBERNETES)
+	$(SUDO) env $(if $(QUICK),MEGABYTES=100) Tests/Benchmarks/restore.sh .build/make/release/martlet $(KUBERNETES)
 
 soak: release-bench ## Create and delete RATE pods a second and APPLICATIONS a minute on one busy node for MINUTES, and see what grows, leaks, fails or gets stuck; beside it the build BESIDE.
-	$(SUDO) .build/release/martlet-bench soak --rate $(or $(RATE),20) $(if $(MINUTES),--minutes $(MINUTES)) \
+	$(SUDO) .build/make/release/martlet-bench soak --rate $(or $(RATE),20) $(if $(MINUTES),--minutes $(MINUTES)) \
 	    $(if $(APPLICATIONS),--applications $(APPLICATIONS)) $(if $(BESIDE),--beside $(BESIDE))
 
 pause: release-bench ## Stop a cluster for PAUSE minutes, starve it for STARVE: Services must answer as before, and no pod have restarted.
-	$(SUDO) .build/release/martlet-bench pause --pause-minutes $(or $(PAUSE),10) --starve-minutes $(or $(STARVE),10)
+	$(SUDO) .build/make/release/martlet-bench pause --pause-minutes $(or $(PAUSE),10) --starve-minutes $(or $(STARVE),10)
 
 outage: test-deps build ## Leave two workers without their control plane for MINUTES: containers must restart, and Services, DNS and an Ingress answer.
 	$(SUDO) env PATH="$(CURDIR)/.build/tools/bin:$$PATH" Tests/Release/outage.sh $(CURRENT_PROGRAM) $(or $(MINUTES),120)

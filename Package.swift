@@ -697,7 +697,7 @@ if Context.environment["MARTLET_FUZZ"] != nil {
 }
 
 // Whoever works on one component builds only its tests:
-// MARTLET_TESTS=StoreTests,RaftTests swift test --scratch-path .build-plain
+// MARTLET_TESTS=StoreTests,RaftTests swift test
 if let wanted = Context.environment["MARTLET_TESTS"]?.split(separator: ",") {
     package.targets.removeAll { $0.type == .test && !wanted.contains(Substring($0.name)) }
 }

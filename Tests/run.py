@@ -5,7 +5,7 @@ environment:
   JOBS             how many jobs run at a time
   LOGS             a directory that keeps each job's output; otherwise that is kept only after a failure
   PATIENCE         the seconds after which a transcript gives up a wait, by default 120
-  PROGRAMS         the directory of the build, by default .build/debug
+  PROGRAMS         the directory of the build, by default .build/make/debug
   MARTLET_PROGRAM  the martlet that transcripts test, by default the one in PROGRAMS
 """
 import argparse
@@ -47,7 +47,7 @@ def parse_options():
 
 
 def prepare_environment(options):
-    programs = os.path.realpath(os.environ.get("PROGRAMS", TESTS.parent / ".build/debug"))
+    programs = os.path.realpath(os.environ.get("PROGRAMS", TESTS.parent / ".build/make/debug"))
     os.environ["PROGRAMS"] = programs
     os.environ["MARTLET_PROGRAM"] = os.path.realpath(os.environ.get("MARTLET_PROGRAM", f"{programs}/martlet"))
     os.environ["MARTLET_TEST_HARNESS"] = "1"

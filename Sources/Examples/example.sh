@@ -2,11 +2,11 @@
 # The beginning of every example's run.sh. It enters the example's folder and creates its namespace, or with --remove
 # deletes the example from the cluster. These variables can be set:
 #   CONTEXT        the name of the current context, if it is not Martlet's
-#   PROGRAMS       the folder of the built programs (.build/debug)
+#   PROGRAMS       the folder of the built programs (.build/make/debug)
 #   MARTLET        the program martlet, if it is not in that folder
 #   MARTLET_FLAGS  flags for martlet, such as --data-dir
 set -euo pipefail
-PROGRAMS=$(realpath -m "${PROGRAMS:-$(dirname "$0")/../../../.build/debug}")
+PROGRAMS=$(realpath -m "${PROGRAMS:-$(dirname "$0")/../../../.build/make/debug}")
 cd "$(dirname "$0")"
 NAMESPACE=example$(basename "$PWD" | sed 's/[[:upper:]]/-\L&/g')
 # After make release, make up builds only the optimized programs.

@@ -21,7 +21,7 @@ ERASE = "\r\x1b[K" if sys.stdout.isatty() else ""
 
 
 def is_built(module):
-    return pathlib.Path(f".build/debug/Modules/{module}.swiftmodule").exists()
+    return pathlib.Path(f".build/make/debug/Modules/{module}.swiftmodule").exists()
 
 
 def main(subject):

@@ -29,7 +29,7 @@ def parse_options():
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("sequences", nargs="+", metavar="SEQUENCE", help="a seed, a range such as 1-200, or a script")
     parser.add_argument("--crossing", action="store_true", help="the seeds are those of operations that cross")
-    parser.add_argument("--martlet", default=os.environ.get("MARTLET_PROGRAM", BUILD / "debug/martlet"))
+    parser.add_argument("--martlet", default=os.environ.get("MARTLET_PROGRAM", BUILD / "make/debug/martlet"))
     parser.add_argument("--former", metavar="MARTLET", help="the program that machines have until they are upgraded")
     parser.add_argument("--shrink", metavar="TRIES", type=int, default=12,
                         help="how many simpler scripts are played for a failing one; by default 12, and 0 for none")

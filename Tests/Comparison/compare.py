@@ -44,7 +44,7 @@ def parse_options():
     parser.add_argument("--originals", metavar="DIRECTORY", help="the programs that answer what has not been recorded")
     parser.add_argument("--answers", metavar="DIRECTORY", type=pathlib.Path, default=HERE / "Answers",
                         help="where the original's answers are recorded")
-    parser.add_argument("--martlet", default=os.environ.get("MARTLET_PROGRAM", ROOT / ".build/debug/martlet"),
+    parser.add_argument("--martlet", default=os.environ.get("MARTLET_PROGRAM", ROOT / ".build/make/debug/martlet"),
                         metavar="FILE", help="the program to compare; by default $MARTLET_PROGRAM, or the debug build")
     parser.add_argument("--show", action="store_true", help="only print the inputs")
     return parser.parse_args()

@@ -1,7 +1,7 @@
 #!/usr/bin/python3
 """The documentation of the library products. It needs the debug build, and runs at the top of the repository.
 
-  library-docs.py samples BUILD     type-checks the Swift samples against a build, such as .build/debug
+  library-docs.py samples BUILD     type-checks the Swift samples against a build, such as .build/make/debug
   library-docs.py reference FOLDER  writes a DocC archive for each library, and fails on a missing doc comment
 
 The samples of one file are the body of one function, in which `client` and `logger` are given. A sample that is an
@@ -23,7 +23,7 @@ def folder(target):
     return next(Path("Sources").glob(f"*/{target}"))
 
 
-def search_flags(build=".build/debug"):
+def search_flags(build=".build/make/debug"):
     """The flags with which the package manager finds the modules for the topmost library."""
     plan = (Path(build).resolve().parents[1] / "debug.yaml").read_text()
     words = json.loads(re.search(rf'args: (.*"-module-name","{LIBRARIES[-1]}".*)', plan)[1])

@@ -31,7 +31,7 @@ def parse_options():
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("sequences", nargs="+", metavar="SEQUENCE",
                         help="a seed, a range such as 1-200, names of moves with commas between them, or `all`")
-    parser.add_argument("--martlet", default=os.environ.get("MARTLET_PROGRAM", BUILD / "debug/martlet"))
+    parser.add_argument("--martlet", default=os.environ.get("MARTLET_PROGRAM", BUILD / "make/debug/martlet"))
     parser.add_argument("--without", metavar="MOVES", default="", help="the moves to leave out")
     parser.add_argument("--evidence", metavar="DIRECTORY", type=pathlib.Path, default=BUILD / "invariants",
                         help="where the journals and logs of the clusters are kept")

@@ -37,7 +37,7 @@ def parse_options():
                         help="where Kubernetes' answers are kept; seeds that have some there need no programs")
     parser.add_argument("--from-elsewhere", action="store_true",
                         help="the answers are from another machine, so leave out what depends on that")
-    parser.add_argument("--martlet", default=os.environ.get("MARTLET_PROGRAM", ROOT / ".build/debug/martlet"))
+    parser.add_argument("--martlet", default=os.environ.get("MARTLET_PROGRAM", ROOT / ".build/make/debug/martlet"))
     parser.add_argument("--record", action="store_true", help="only collect Kubernetes' answers")
     parser.add_argument("--show", action="store_true", help="only print the scenarios and their pods")
     options = parser.parse_args()

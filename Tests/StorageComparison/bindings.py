@@ -229,7 +229,7 @@ def main():
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("seeds", metavar="SEEDS", help="a seed, or a range such as 0-1999")
     parser.add_argument("--kubernetes", metavar="DIRECTORY", required=True, help="the programs whose answers are right")
-    parser.add_argument("--martlet", default=os.environ.get("MARTLET_PROGRAM", ROOT / ".build/debug/martlet"))
+    parser.add_argument("--martlet", default=os.environ.get("MARTLET_PROGRAM", ROOT / ".build/make/debug/martlet"))
     options = parser.parse_args()
     prepare_environment(options.martlet)
     for _, seeds in itertools.groupby(parse_seeds([options.seeds]), lambda seed: seed // BATCH_SIZE):

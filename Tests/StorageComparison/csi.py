@@ -186,7 +186,7 @@ def by_step(report):
 def main():
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("--record", metavar="DIRECTORY", help=f"only write {ANSWERS.name}, with Kubernetes' programs from there")
-    parser.add_argument("--martlet", default=os.environ.get("MARTLET_PROGRAM", ROOT / ".build/debug/martlet"))
+    parser.add_argument("--martlet", default=os.environ.get("MARTLET_PROGRAM", ROOT / ".build/make/debug/martlet"))
     options = parser.parse_args()
     prepare_environment(options.martlet)
     if options.record:

@@ -17,9 +17,10 @@ signal.signal(signal.SIGINT, signal.SIG_DFL)
 from cache import ROOT, CacheEntry, fingerprint, read, write
 
 # Unoptimized, these few modules and BoringSSL's arithmetic take most of a debug program's time. After a change to the
-# list of files, remove .build, since the package manager cannot see a reason to compile them again.
+# list of files, remove .build/make, since the package manager cannot see a reason to compile them again.
 OPTIMIZED_MODULES = {"ArgumentParser", "NIOCore", "NIOPosix", "SwiftASN1", "Core", "Documents", "Wire", "HTTP2", "Raft"}
 OPTIMIZED_FILES = ("/fipsmodule/bcm.cc", "/curve25519.cc", "/scrypt.cc")
+CHECKOUTS = (f"{ROOT}/.build/make/checkouts/", f"{ROOT}/.build/cross/checkouts/")
 
 
 class Command(list):
@@ -62,7 +63,7 @@ class SwiftModule:
         self.folder = os.path.dirname(command.value("-output-file-map"))
         self.file_map = json.loads(read(command.value("-output-file-map")))
         self.sources = [path for path in self.file_map if path]
-        self.is_dependency = self.sources[0].startswith((f"{ROOT}/.build/checkouts/", f"{ROOT}/.build/cross/checkouts/"))
+        self.is_dependency = self.sources[0].startswith(CHECKOUTS)
         is_for_plugins = self.folder.endswith("-tool.build")
         self.is_optimized_here = self.name in OPTIMIZED_MODULES and "-Onone" in command and not is_for_plugins
         # This file is not linked. In it, ByteWiseTextTests finds the calls that the optimizer has inlined.

@@ -15,6 +15,7 @@ import subprocess
 import sys
 
 BUILD = pathlib.Path(__file__).resolve().parents[3] / ".build"
+MAKE = BUILD / "make"
 # The release whose libraries and programs go into Martlet's. Debian 12 has no static libsystemd.
 STABLE = "trixie"
 PROCESSORS = {"amd64": "x86_64", "arm64": "aarch64"}

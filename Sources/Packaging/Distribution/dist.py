@@ -13,7 +13,7 @@ import sys
 
 import formats
 from bundle import HERE, PACKAGES, SHIM, Bundle, copy, put, sha256
-from debian import BUILD, NATIVE, PROCESSORS, STABLE, fresh, run, suite
+from debian import BUILD, MAKE, NATIVE, PROCESSORS, STABLE, fresh, run, suite
 from inventory import Inventory
 from toolchain import Linker
 
@@ -26,7 +26,7 @@ DOWNLOAD_LIMITS = {"martlet": 50, "mctl": 12}
 
 def release_version():
     """The program's version and the moment of the commit, so that a later build is an upgrade."""
-    number = re.search(r"\d+\.\d+\.\d+", run(BUILD / "release/martlet", "--version"))[0]
+    number = re.search(r"\d+\.\d+\.\d+", run(MAKE / "release/martlet", "--version"))[0]
     seconds = int(run("sh", "-c", "git log -1 --format=%ct 2>/dev/null || date +%s"))
     os.environ.setdefault("SOURCE_DATE_EPOCH", str(seconds))
     return f"{number}+{datetime.datetime.fromtimestamp(seconds, datetime.UTC):%Y%m%d%H%M}"
@@ -34,12 +34,12 @@ def release_version():
 
 def write_documents(share):
     for name, flag in [("martlet", "--generate-completion-script"), ("mctl", "completion")]:
-        program = BUILD / "release" / name
+        program = MAKE / "release" / name
         manual = run("jq", "-rf", HERE / "manual.jq", input=run(program, "--experimental-dump-help"))
         put(share / f"man/man1/{name}.1.gz", gzip.compress(manual.encode(), mtime=0))
         for shell, path in COMPLETIONS.items():
             put(share / path.format(name), run(program, flag, shell))
-    put(share / "martlet/config.schema.json", run("jq", ".", input=run(BUILD / "release/martlet", "config", "schema")))
+    put(share / "martlet/config.schema.json", run("jq", ".", input=run(MAKE / "release/martlet", "config", "schema")))
 
 
 class Release:
@@ -60,7 +60,7 @@ class Release:
         self.martlet = self.bundle.append(programs["martlet"], self.work / "martlet", 19)
         self.mctl = copy(programs["mctl"], self.work / "mctl")
         copy(programs[SHIM], self.work / SHIM)
-        if architecture == NATIVE and run(self.martlet, "--version") != run(BUILD / "release/martlet", "--version"):
+        if architecture == NATIVE and run(self.martlet, "--version") != run(MAKE / "release/martlet", "--version"):
             sys.exit(f"{self.martlet} does not answer --version as the dynamic program does.")
 
     def tree(self, name):

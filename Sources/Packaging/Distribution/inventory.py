@@ -9,7 +9,7 @@ import sys
 import urllib.parse
 
 from bundle import HERE, archive, sha256
-from debian import BUILD, STABLE, Tree, fresh
+from debian import BUILD, MAKE, STABLE, Tree, fresh
 
 
 def source_of(package):
@@ -50,7 +50,7 @@ class Inventory:
     def licences(self):
         files = {f"Debian's {name}": path for name, path in sorted(self.copyrights.items())}
         for pattern in ["LICENSE*", "NOTICE*"]:
-            files |= {f"{path.parent.name}: {path.name}": path for path in sorted(BUILD.glob(f"checkouts/*/{pattern}"))}
+            files |= {f"{path.parent.name}: {path.name}": path for path in sorted(MAKE.glob(f"checkouts/*/{pattern}"))}
         for path in sorted(self.notices.glob("usr/share/common-licenses/*")):
             if not path.is_symlink():
                 files[f"/{path.relative_to(self.notices)}"] = path

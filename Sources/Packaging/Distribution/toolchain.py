@@ -12,7 +12,7 @@ import re
 import shlex
 import sys
 
-from debian import BUILD, NATIVE, PROCESSORS, STABLE, run, suite
+from debian import BUILD, MAKE, NATIVE, PROCESSORS, STABLE, run, suite
 
 HERE = pathlib.Path(__file__).resolve().parent
 CROSS = BUILD / "cross"
@@ -90,7 +90,7 @@ class Linker:
         self.sysroot = sysroot(architecture)
         self.tools = pathlib.Path(os.environ["MARTLET_TOOLCHAIN"])
         is_native = architecture == NATIVE
-        self.release = (BUILD if is_native else CROSS) / "release"
+        self.release = (MAKE if is_native else CROSS) / "release"
         self.swift = (self.tools.parent / "lib" if is_native else self.sysroot.root / "usr/lib") / "swift_static/linux"
         self.target = [f"--target={self.processor}-linux-gnu", f"--sysroot={self.sysroot.root}"]
         # The files from which something has gone into each program.
@@ -161,7 +161,7 @@ class Linker:
             objects = self.compact(objects)
             savings.append("--icf=all")
         layout = [
-            *savings, f"--why-extract={reasons}", f"--symbol-ordering-file={BUILD}/hot-symbols", "--no-warn-symbol-ordering",
+            *savings, f"--why-extract={reasons}", f"--symbol-ordering-file={MAKE}/hot-symbols", "--no-warn-symbol-ordering",
             f"--script={HERE.parent}/unnamed-functions.ld",
         ]
         layout = [word for flag in layout for word in ["-Xlinker", flag]]
