@@ -53,6 +53,35 @@ struct LibraryTests {
         #expect(found.map(\.path) == [])
     }
 
+    @Test func throwingPublicFunctionsDocumentTheirErrors() {
+        let functions = SourceTree.sources.flatMap { file in
+            file.lines.indices.filter { Self.beginsThrowingPublicFunction(file.lines[$0...]) }.map { (file, $0) }
+        }
+        #expect(functions.count > 70)
+        let undocumented = functions.filter { file, index in
+            let comment = file.lines[..<index].reversed().prefix { $0.contains(/^ *(\/\/\/|@\w+$)/) }
+            return !comment.contains { $0.contains("- Throws:") }
+        }
+        #expect(undocumented.map { file, index in "\(file.path):\(index + 1)" } == [])
+    }
+
+    /// True if the lines begin with the declaration of a public function or initializer that throws.
+    private static func beginsThrowingPublicFunction(_ lines: ArraySlice<String>) -> Bool {
+        guard let first = lines.first, first.contains("public "),
+            first.contains(/^ *(@\S+ )*public (\w+ )*(func |init[?(<])/)
+        else { return false }
+        // A `throws` within parentheses belongs to a closure parameter.
+        var depth = 0
+        var signature = ""
+        for character in lines.joined() {
+            if character == "{", depth == 0 { break }
+            if character == "(" { depth += 1 }
+            if depth == 0 { signature.append(character) }
+            if character == ")" { depth -= 1 }
+        }
+        return signature.contains("throws")
+    }
+
     @Test func samplesCompile() throws {
         let result = try SourceTree.run("Tests/Harness/library-docs.py", ["samples", Repository.build.path])
         #expect(result.status == 0, "\(result.output)")

@@ -52,11 +52,13 @@ public struct InMemoryCluster<Tested: Controller>: Sendable {
     public var now: Instant { self.store.now }
 
     /// Returns an object, or nil if there is none with that key.
+    /// - Throws: `ObjectCodingError` if the stored object does not fit the type.
     public func get<T: KubernetesObject>(_ type: T.Type, _ key: ObjectKey) throws -> T? {
         try self.store.objects[MemoryStore.Place(resource: T.resource, key: key)].map { try T(decoding: $0.encoded()) }
     }
 
     /// Returns all objects of a kind, in the order of their keys.
+    /// - Throws: `ObjectCodingError` if a stored object does not fit the type.
     public func list<T: KubernetesObject>(_ type: T.Type) throws -> [T] {
         try self.store.objects.keys.filter { $0.resource == T.resource }.map(\.key).sorted().compactMap {
             try self.get(type, $0)

@@ -51,6 +51,9 @@ public struct TestAPIServer: Sendable {
     }
 
     /// Creates the definition of a custom resource, and waits until its objects are served.
+    /// - Throws: `SchemaError` if no definition can be derived from the type, `StatusError` if the server rejects it,
+    ///   `ClientError` if the server does not respond, and ``TestClusterError`` if the objects are not served within a
+    ///   minute.
     public func install<T: CustomResource>(_ type: T.Type) async throws {
         _ = try await self.client.apply(T.definition(), fieldManager: "test", force: true)
         try await Self.poll(for: "\(T.resource.groupResource)") {
@@ -66,6 +69,8 @@ public struct TestAPIServer: Sendable {
     /// - Parameters:
     ///   - tested: The operator.
     ///   - body: The test.
+    /// - Throws: The error of `body`, of the operator's `run()` or of ``install(_:)``, or `StatusError` if the server
+    ///   rejects one of the operator's manifests.
     public func run(_ tested: Operator, _ body: @escaping @Sendable () async throws -> Void) async throws {
         for type in tested.customResources { try await self.install(type) }
         for object in try tested.manifests(image: "none", namespace: "default") where !(object is AppsV1.Deployment) {

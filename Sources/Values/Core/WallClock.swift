@@ -25,6 +25,7 @@ extension WallClock {
     ///
     /// The standard library keeps the memory of a cancelled sleep, 700 bytes, until its deadline. A loop that starts a
     /// long timeout for every event would grow by that much each time, so long sleeps get a timer that can be removed.
+    /// - Throws: `CancellationError` if the task is cancelled.
     public func sleep(for duration: Duration) async throws {
         guard duration > .seconds(30) else { return try await ContinuousClock().sleep(for: duration) }
         // SAFETY: a Dispatch source may be cancelled from any thread, also before it is activated.
@@ -43,6 +44,7 @@ extension WallClock {
     }
 
     /// Sleeps for the whole interval.
+    /// - Throws: `CancellationError` if the task is cancelled.
     public func tick(every interval: Duration) async throws {
         try await Loop.rest { try await self.sleep(for: interval) }
     }

@@ -16,6 +16,7 @@ extension TypedMessage {
     }
 
     /// A message that `build` fills in.
+    /// - Throws: The error of `build`.
     public init(_ build: (inout Self) throws -> Void) rethrows {
         self.init()
         try build(&self)

@@ -11,6 +11,8 @@ extension KubernetesClient {
     /// Lists objects, of all namespaces if `namespace` is nil. With a ``ListOptions/limit``, it returns one page.
     ///
     /// Custom objects that do not fit the type are logged, and are named in ``ObjectList/undecodable``.
+    /// - Throws: `StatusError` if the server rejects the request (`isExpired` for an old continue token), and
+    ///   ``ClientError`` if there is no usable response.
     public func list<T: KubernetesObject>(
         _ type: T.Type = T.self,
         namespace: String? = nil,
@@ -69,6 +71,8 @@ extension KubernetesClient {
 
     /// Creates an object in the namespace that its metadata names, or else in the client's ``namespace``.
     /// - Returns: The object as the server has stored it.
+    /// - Throws: `StatusError` if the server rejects the request (`isAlreadyExists` if the name is taken),
+    ///   `ObjectCodingError` if the object does not fit its type, and ``ClientError`` if there is no usable response.
     @discardableResult
     public func create<T: KubernetesObject>(_ object: T, _ options: WriteOptions = WriteOptions()) async throws -> T {
         try await self.calls(for: T.self).create(object, options)
@@ -105,6 +109,8 @@ extension KubernetesClient {
     /// try await client.patch(CoreV1.Node.self, name: "node-1", .merge(["spec": ["unschedulable": true]]))
     /// ```
     /// - Returns: The object as the server has stored it.
+    /// - Throws: `StatusError` if the server rejects the request (`isNotFound` if there is no such object),
+    ///   `ObjectCodingError` if the object does not fit its type, and ``ClientError`` if there is no usable response.
     @discardableResult
     public func patch<T: KubernetesObject>(
         _ type: T.Type = T.self,
@@ -170,6 +176,8 @@ extension KubernetesClient {
     ///   - subresource: A subresource of the same kind, such as `status`.
     ///   - isDryRun: True to get the result without storing it.
     /// - Returns: The whole object as the server has stored it.
+    /// - Throws: `StatusError` if the server rejects the request (`isConflict` if another manager owns a field),
+    ///   `ObjectCodingError` if the object does not fit its type, and ``ClientError`` if there is no usable response.
     @discardableResult
     public func apply<T: KubernetesObject>(
         _ object: T,
@@ -189,6 +197,8 @@ extension KubernetesClient {
 
     /// Deletes an object, in the client's ``namespace`` if none is given. Its finalizers or its grace period may keep
     /// it for a while after the call has returned.
+    /// - Throws: `StatusError` if the server rejects the request (`isNotFound` if there is no such object), and
+    ///   ``ClientError`` if there is no usable response.
     public func delete<T: KubernetesObject>(
         _ type: T.Type,
         namespace: String? = nil,
@@ -199,6 +209,9 @@ extension KubernetesClient {
     }
 
     /// Reads a subresource that has a kind of its own, such as the `scale` of a Deployment.
+    /// - Throws: `StatusError` if the server rejects the request (`isNotFound` if there is no such object),
+    ///   `ObjectCodingError` if the subresource does not fit its type, and ``ClientError`` if there is no usable
+    ///   response.
     public func get<Part: APIObject, T: KubernetesObject>(_ type: Part.Type, subresource: String, of object: T)
         async throws -> Part
     {
@@ -206,6 +219,9 @@ extension KubernetesClient {
     }
 
     /// Replaces a subresource that has a kind of its own, such as the `scale` of a Deployment.
+    /// - Throws: `StatusError` if the server rejects the request (`isConflict` if the object has changed since it was
+    ///   read), `ObjectCodingError` if the subresource does not fit its type, and ``ClientError`` if there is no usable
+    ///   response.
     @discardableResult
     public func update<Part: APIObject, T: KubernetesObject>(_ part: Part, subresource: String, of object: T)
         async throws -> Part
@@ -215,6 +231,8 @@ extension KubernetesClient {
 
     /// Posts to a subresource, such as the `token` of a ServiceAccount or the `eviction` of a pod.
     /// - Returns: The server's answer, or `part` itself if the server only reports success.
+    /// - Throws: `StatusError` if the server rejects the request, `ObjectCodingError` if the subresource does not fit
+    ///   its type, and ``ClientError`` if there is no usable response.
     @discardableResult
     public func create<Part: APIObject, T: KubernetesObject>(_ part: Part, subresource: String, of object: T)
         async throws -> Part

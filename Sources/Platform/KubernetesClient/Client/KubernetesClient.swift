@@ -59,6 +59,8 @@ public struct KubernetesClient: Sendable {
     /// - Parameters:
     ///   - configuration: The server and the credentials.
     ///   - logger: The logger for retries, the server's warnings, and objects that are skipped.
+    /// - Throws: Nothing for a configuration from a public initializer. Its credentials are first used by the first
+    ///   request, which throws their errors.
     public init(_ configuration: ClientConfiguration, logger: Logger = Logger(label: "kubernetes")) throws {
         self.metrics = configuration.metrics
         self.logger = logger

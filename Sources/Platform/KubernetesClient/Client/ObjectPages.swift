@@ -12,6 +12,8 @@ public struct ObjectPages<Object: APIObject>: AsyncSequence, Sendable {
         var rest: ObjectPages
 
         /// Requests the next page; nil after the last.
+        /// - Throws: `StatusError` if the server rejects the request (`isExpired` once it has forgotten the moment of
+        ///   the list), and ``ClientError`` if there is no usable response.
         public mutating func next() async throws -> ObjectList<Object>? {
             guard var options = self.rest.options else { return nil }
             if options.limit <= 0 { options.limit = ObjectFeed<Object>.smallPageSize }

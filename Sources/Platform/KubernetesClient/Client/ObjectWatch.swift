@@ -56,6 +56,8 @@ public struct ObjectWatch<Object: APIObject>: AsyncSequence, Sendable {
         }
 
         /// Waits for the next change; nil when the task is cancelled.
+        /// - Throws: Only before the first watch request has succeeded: `StatusError` with a code from 400 to 406, and
+        ///   ``ClientError`` for an invalid configuration or a failed credential plugin.
         public mutating func next() async throws -> Event? {
             while self.pending.isEmpty, let report = try? await self.cursor.next() {
                 switch report {

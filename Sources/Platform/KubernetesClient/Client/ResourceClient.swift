@@ -15,6 +15,8 @@ public struct ResourceClient<Object: APIObject>: Sendable {
     public let isNamespaced: Bool
 
     /// Reads an object, in the client's namespace if `namespace` is nil.
+    /// - Throws: `StatusError` if the server rejects the request (`isNotFound` if there is no such object),
+    ///   `ObjectCodingError` if the object does not fit its type, and ``ClientError`` if there is no usable response.
     public func get(namespace: String? = nil, name: String) async throws -> Object {
         try UnreadableObject.decode(
             await self.client.get(self.resource, namespace: self.place(namespace), name: Self.checked(name))
@@ -22,6 +24,8 @@ public struct ResourceClient<Object: APIObject>: Sendable {
     }
 
     /// Lists objects, of all namespaces if `namespace` is nil.
+    /// - Throws: `StatusError` if the server rejects the request (`isExpired` for an old continue token), and
+    ///   ``ClientError`` if there is no usable response.
     public func list(namespace: String? = nil, _ options: ListOptions = ListOptions()) async throws -> ObjectList<
         Object
     > {
@@ -53,6 +57,8 @@ public struct ResourceClient<Object: APIObject>: Sendable {
     }
 
     /// Creates an object, and returns it as the server has stored it.
+    /// - Throws: `StatusError` if the server rejects the request (`isAlreadyExists` if the name is taken),
+    ///   `ObjectCodingError` if the object does not fit its type, and ``ClientError`` if there is no usable response.
     @discardableResult
     public func create(_ object: Object, _ options: WriteOptions = WriteOptions()) async throws -> Object {
         let namespace = self.place(object.metadata.namespace)
@@ -62,6 +68,9 @@ public struct ResourceClient<Object: APIObject>: Sendable {
     }
 
     /// Replaces an object, or a subresource of the same kind such as `status`.
+    /// - Throws: `StatusError` if the server rejects the request (`isConflict` if the object has changed since it was
+    ///   read), `ObjectCodingError` if the object does not fit its type, and ``ClientError`` if there is no usable
+    ///   response.
     @discardableResult
     public func update(_ object: Object, subresource: String? = nil, _ options: WriteOptions = WriteOptions())
         async throws -> Object
@@ -78,6 +87,8 @@ public struct ResourceClient<Object: APIObject>: Sendable {
     }
 
     /// Changes some fields of an object, or of a subresource of the same kind such as `status`.
+    /// - Throws: `StatusError` if the server rejects the request (`isNotFound` if there is no such object),
+    ///   `ObjectCodingError` if the object does not fit its type, and ``ClientError`` if there is no usable response.
     @discardableResult
     public func patch(
         namespace: String? = nil,
@@ -97,6 +108,8 @@ public struct ResourceClient<Object: APIObject>: Sendable {
     }
 
     /// Creates or changes an object by server-side apply.
+    /// - Throws: `StatusError` if the server rejects the request (`isConflict` if another manager owns a field),
+    ///   `ObjectCodingError` if the object does not fit its type, and ``ClientError`` if there is no usable response.
     @discardableResult
     public func apply(
         _ object: Object,
@@ -118,6 +131,8 @@ public struct ResourceClient<Object: APIObject>: Sendable {
     }
 
     /// Deletes an object, in the client's namespace if `namespace` is nil.
+    /// - Throws: `StatusError` if the server rejects the request (`isNotFound` if there is no such object), and
+    ///   ``ClientError`` if there is no usable response.
     public func delete(namespace: String? = nil, name: String, _ options: DeleteOptions = DeleteOptions()) async throws
     {
         try await self.client.delete(self.resource, namespace: self.place(namespace), name: Self.checked(name), options)

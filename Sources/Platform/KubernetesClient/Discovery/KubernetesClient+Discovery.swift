@@ -2,6 +2,8 @@ extension KubernetesClient {
     /// Asks the server for all of its resources in all versions. The versions that it prefers come first.
     ///
     /// This needs aggregated discovery, which Kubernetes has had since version 1.27.
+    /// - Throws: `StatusError` if the server rejects the request, `JSONError` if its response is not a discovery
+    ///   document, and ``ClientError`` if there is no response.
     public func discover() async throws -> [ServedResource] {
         async let core = self.discovery(at: "/api")
         async let groups = self.discovery(at: "/apis")

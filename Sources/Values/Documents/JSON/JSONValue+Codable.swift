@@ -1,5 +1,7 @@
 /// `Codable` support, for third-party documents such as CNI results and seccomp profiles. The key order is lost.
 extension JSONValue: Codable {
+    /// Decodes any JSON value.
+    /// - Throws: `DecodingError` if the decoder holds a value that JSON cannot represent.
     public init(from decoder: any Decoder) throws {
         let container = try decoder.singleValueContainer()
         if let value = ParsedDocument.value(of: decoder) {
@@ -21,6 +23,8 @@ extension JSONValue: Codable {
         }
     }
 
+    /// Encodes the value.
+    /// - Throws: The encoder's errors.
     public func encode(to encoder: any Encoder) throws {
         var container = encoder.singleValueContainer()
         switch self {

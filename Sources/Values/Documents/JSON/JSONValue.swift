@@ -131,5 +131,6 @@ extension JSONValue {
 
 extension JSONValue {
     /// Parses JSON text.
+    /// - Throws: ``JSONError`` if the text is not JSON, or is nested too deeply.
     public init(parsing text: String) throws(JSONError) { self = try JSONParser.parse(Array(text.utf8)) }
 }

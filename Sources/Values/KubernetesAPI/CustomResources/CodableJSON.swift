@@ -53,5 +53,7 @@ enum CodableJSON {
 
 extension JSONValue {
     /// Creates the JSON of a value, in the form that it has in a custom resource.
+    /// - Throws: The error of the value's `encode(to:)`, `EncodingError` for a number or date that is not finite, and
+    ///   ``JSONError`` if the value is nested too deeply.
     public init(encoding value: some Encodable) throws { self = try CodableJSON.encode(value).sorted }
 }

@@ -63,6 +63,8 @@ extension CustomResource {
         GroupVersionKind(group: Self.group, version: Self.version, kind: Self.kind)
     }
 
+    /// Decodes the object with its `Codable` conformance, and remembers the fields that it has no property for.
+    /// - Throws: ``ObjectCodingError`` if the message is of another kind, or a field does not fit its property.
     public init(decoding message: Message) throws(ObjectCodingError) {
         guard var object = message.unstructured, message.objectKind.groupKind == Self.groupVersionKind.groupKind else {
             throw ObjectCodingError(message, reason: "it is not a \(Self.groupVersionKind.groupKind)")
@@ -79,6 +81,8 @@ extension CustomResource {
         self.metadata = metadata
     }
 
+    /// Encodes the object with its `Codable` conformance, and restores the fields that it has no property for.
+    /// - Throws: ``ObjectCodingError`` if a property has no JSON form, as an infinite number has none.
     public func encoded() throws(ObjectCodingError) -> Message {
         var object = Unstructured.Object {
             $0.apiVersion = Self.groupVersionKind.apiVersion

@@ -16,10 +16,13 @@ public protocol APIObject: Sendable {
 
 extension APIObject {
     /// Returns the object as a manifest, in the form in which kubectl prints it.
+    /// - Throws: The error of ``encoded()``.
     public func yaml() throws(ObjectCodingError) -> String { YAMLWriter.text(try self.encoded().jsonValue) }
 }
 
 extension APIObject where Self: TypedMessage {
+    /// Creates a view of the message, which is first converted if it is unstructured.
+    /// - Throws: ``ObjectCodingError`` if the message is of another kind, or a field does not fit its property.
     public init(decoding message: Message) throws(ObjectCodingError) {
         self.init(underlying: message.schema == Self.schema ? message : try message.converted(to: Self.schema))
     }

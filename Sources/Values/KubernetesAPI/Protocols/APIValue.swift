@@ -5,6 +5,8 @@
 public protocol APIValue: TypedMessage, Codable, CustomDebugStringConvertible {}
 
 extension APIValue {
+    /// Decodes the value from its form in a manifest.
+    /// - Throws: `DecodingError` if a field has the wrong type or format. Unknown fields are ignored.
     public init(from decoder: any Decoder) throws {
         let json = try JSONValue(from: decoder)
         var reader = MessageJSONDecoder()
@@ -15,6 +17,8 @@ extension APIValue {
         }
     }
 
+    /// Encodes the value in its form in a manifest.
+    /// - Throws: The encoder's errors.
     public func encode(to encoder: any Encoder) throws { try self.underlying.jsonValue.encode(to: encoder) }
 
     /// The value as JSON text.

@@ -22,8 +22,11 @@ public struct DynamicObject: APIObject, Hashable {
     }
 
     /// Creates the dynamic form of a typed object.
+    /// - Throws: ``ObjectCodingError`` if a property of the object has no JSON form.
     public init(_ object: some APIObject) throws(ObjectCodingError) { try self.init(decoding: object.encoded()) }
 
+    /// Creates the object from a message of any kind.
+    /// - Throws: ``ObjectCodingError`` if the message's JSON form is not that of an object with metadata.
     public init(decoding message: Message) throws(ObjectCodingError) {
         self.object = try Unstructured.Object(decoding: message)
     }
@@ -43,6 +46,7 @@ public struct DynamicObject: APIObject, Hashable {
     public func encoded() -> Message { self.object.underlying }
 
     /// Returns the object as a value of its Swift type.
+    /// - Throws: ``ObjectCodingError`` if the object is of another kind, or a field does not fit its property.
     public func decoded<Object: APIObject>(as type: Object.Type) throws(ObjectCodingError) -> Object {
         try Object(decoding: self.encoded())
     }
@@ -93,7 +97,12 @@ public struct DynamicObject: APIObject, Hashable {
 }
 
 extension DynamicObject: Codable, CustomDebugStringConvertible {
+    /// Decodes a manifest.
+    /// - Throws: The decoder's errors, and those of ``init(json:)``.
     public init(from decoder: any Decoder) throws { try self.init(json: JSONValue(from: decoder)) }
+
+    /// Encodes the object as a manifest.
+    /// - Throws: The encoder's errors.
     public func encode(to encoder: any Encoder) throws { try self.json.encode(to: encoder) }
 
     /// The object as JSON text.

@@ -5,6 +5,7 @@ extension Quantity {
     private static let digitsMax = 28
 
     /// Parses a quantity as written in manifests. As in Kubernetes, a value above 2^63 - 1 is capped there.
+    /// - Throws: ``QuantityError`` if the text is not a number with an optional suffix, such as `1.5Gi` or `1e3`.
     public init(_ text: String) throws(QuantityError) {
         if let usual = Self.usual(text) {
             self = usual

@@ -28,6 +28,7 @@ public struct LabelSelector: Hashable, Sendable {
     }
 
     /// Creates a selector that requires all of these labels, as in Services and ReplicationControllers.
+    /// - Throws: `SelectorError` if a key or a value is not valid in a label.
     public init(matchLabels: [String: String]) throws(SelectorError) {
         var requirements: [LabelRequirement] = []
         for (key, value) in matchLabels {
@@ -37,6 +38,8 @@ public struct LabelSelector: Hashable, Sendable {
     }
 
     /// The selector that an object's spec holds; an absent one selects nothing, an empty one everything.
+    /// - Throws: `SelectorError` for an invalid key or value, an unknown operator, or values that do not suit their
+    ///   operator.
     public init(_ selector: MetaV1.LabelSelector?) throws(SelectorError) {
         guard let selector else {
             self = .nothing
