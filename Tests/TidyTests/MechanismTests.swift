@@ -44,6 +44,23 @@ struct MechanismTests {
         #expect(doublings == [], "use `Backoff`")
     }
 
+    @Test func protobufFieldsAreAddressedByName() {
+        // A regex would take minutes for all lines, so it sees only those with one of its hints.
+        func places(in files: [SourceTree.File], hints: [String], _ regex: some RegexComponent) -> [String] {
+            Self.places(in: files) { line in hints.contains { line.contains($0) } && line.contains(regex) }
+        }
+        let all = SourceTree.sources
+        let readers = all.filter { $0.lines.contains { $0.contains(".next(in: ") } }
+        let found = [
+            places(in: all, hints: ["message[", "object[", "underlying"], /(message|object|underlying)(\[|\.has\()\d/),
+            places(in: all, hints: ["[1]"], /MetaV1\.ObjectMeta.*\[1\]/),
+            places(in: all, hints: ["appendField(", "field(number"], /(appendField\(|field\(number: )\d/),
+            places(in: all, hints: ["<< 3 | 2"], /\d << 3/),
+            places(in: readers, hints: [" == ", "case 0x"], /\.(number|tag) == \d|case 0x/),
+        ].flatMap { $0 }
+        #expect(found == [], "use a property of the generated type, `ObjectMetadata` or `FieldNumber`")
+    }
+
     @Test func luaIsInFilesThatALinterReads() {
         #expect(Self.places(in: SourceTree.sources) { $0.contains("core.register_") } == [])
     }

@@ -326,6 +326,8 @@ extension CRI {
             get { self.underlying[10] }
             set { self.underlying[10] = newValue }
         }
+        package var hasMetadata: Bool { self.underlying.has(3) }
+        package var hasImage: Bool { self.underlying.has(4) }
     }
 
     /// runtime.v1.ContainerAttributes
@@ -349,6 +351,7 @@ extension CRI {
             get { self.underlying[map: 4] }
             set { self.underlying[map: 4] = newValue }
         }
+        package var hasMetadata: Bool { self.underlying.has(2) }
     }
 
     /// runtime.v1.ContainerConfig
@@ -428,6 +431,10 @@ extension CRI {
             get { self.underlying[18] }
             set { self.underlying[18] = newValue }
         }
+        package var hasMetadata: Bool { self.underlying.has(1) }
+        package var hasImage: Bool { self.underlying.has(2) }
+        package var hasLinux: Bool { self.underlying.has(15) }
+        package var hasWindows: Bool { self.underlying.has(16) }
     }
 
     /// runtime.v1.ContainerEventResponse
@@ -455,6 +462,7 @@ extension CRI {
             get { self.underlying[list: 5] }
             set { self.underlying[list: 5] = newValue }
         }
+        package var hasPodSandboxStatus: Bool { self.underlying.has(4) }
     }
 
     /// runtime.v1.ContainerFilter
@@ -478,6 +486,7 @@ extension CRI {
             get { self.underlying[map: 4] }
             set { self.underlying[map: 4] = newValue }
         }
+        package var hasState: Bool { self.underlying.has(2) }
     }
 
     /// runtime.v1.ContainerMetadata
@@ -523,6 +532,8 @@ extension CRI {
             get { self.underlying[2] }
             set { self.underlying[2] = newValue }
         }
+        package var hasLinux: Bool { self.underlying.has(1) }
+        package var hasWindows: Bool { self.underlying.has(2) }
     }
 
     /// runtime.v1.ContainerStateValue
@@ -565,6 +576,12 @@ extension CRI {
             get { self.underlying[6] }
             set { self.underlying[6] = newValue }
         }
+        package var hasAttributes: Bool { self.underlying.has(1) }
+        package var hasCpu: Bool { self.underlying.has(2) }
+        package var hasMemory: Bool { self.underlying.has(3) }
+        package var hasWritableLayer: Bool { self.underlying.has(4) }
+        package var hasSwap: Bool { self.underlying.has(5) }
+        package var hasIo: Bool { self.underlying.has(6) }
     }
 
     /// runtime.v1.ContainerStatsFilter
@@ -606,6 +623,7 @@ extension CRI {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
+        package var hasStats: Bool { self.underlying.has(1) }
     }
 
     /// runtime.v1.ContainerStatus
@@ -689,6 +707,10 @@ extension CRI {
             get { self.underlying[19] }
             set { self.underlying[19] = newValue }
         }
+        package var hasMetadata: Bool { self.underlying.has(2) }
+        package var hasImage: Bool { self.underlying.has(8) }
+        package var hasResources: Bool { self.underlying.has(16) }
+        package var hasUser: Bool { self.underlying.has(18) }
     }
 
     /// runtime.v1.ContainerStatusRequest
@@ -719,6 +741,7 @@ extension CRI {
             get { self.underlying[map: 2] }
             set { self.underlying[map: 2] = newValue }
         }
+        package var hasStatus: Bool { self.underlying.has(1) }
     }
 
     /// runtime.v1.ContainerUser
@@ -730,6 +753,7 @@ extension CRI {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
+        package var hasLinux: Bool { self.underlying.has(1) }
     }
 
     /// runtime.v1.CpuUsage
@@ -753,6 +777,9 @@ extension CRI {
             get { self.underlying[4] }
             set { self.underlying[4] = newValue }
         }
+        package var hasUsageCoreNanoSeconds: Bool { self.underlying.has(2) }
+        package var hasUsageNanoCores: Bool { self.underlying.has(3) }
+        package var hasPsi: Bool { self.underlying.has(4) }
     }
 
     /// runtime.v1.CreateContainerRequest
@@ -772,6 +799,8 @@ extension CRI {
             get { self.underlying[3] }
             set { self.underlying[3] = newValue }
         }
+        package var hasConfig: Bool { self.underlying.has(2) }
+        package var hasSandboxConfig: Bool { self.underlying.has(3) }
     }
 
     /// runtime.v1.CreateContainerResponse
@@ -935,6 +964,9 @@ extension CRI {
             get { self.underlying[4] }
             set { self.underlying[4] = newValue }
         }
+        package var hasFsId: Bool { self.underlying.has(2) }
+        package var hasUsedBytes: Bool { self.underlying.has(3) }
+        package var hasInodesUsed: Bool { self.underlying.has(4) }
     }
 
     /// runtime.v1.GetEventsRequest
@@ -1015,6 +1047,8 @@ extension CRI {
             get { self.underlying[8] }
             set { self.underlying[8] = newValue }
         }
+        package var hasUid: Bool { self.underlying.has(5) }
+        package var hasSpec: Bool { self.underlying.has(7) }
     }
 
     /// runtime.v1.ImageFilter
@@ -1026,6 +1060,7 @@ extension CRI {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
+        package var hasImage: Bool { self.underlying.has(1) }
     }
 
     /// runtime.v1.ImageFsInfoRequest
@@ -1090,6 +1125,7 @@ extension CRI {
             get { self.underlying[2] }
             set { self.underlying[2] = newValue }
         }
+        package var hasImage: Bool { self.underlying.has(1) }
     }
 
     /// runtime.v1.ImageStatusResponse
@@ -1105,6 +1141,7 @@ extension CRI {
             get { self.underlying[map: 2] }
             set { self.underlying[map: 2] = newValue }
         }
+        package var hasImage: Bool { self.underlying.has(1) }
     }
 
     /// runtime.v1.Int64Value
@@ -1131,6 +1168,7 @@ extension CRI {
             get { self.underlying[2] }
             set { self.underlying[2] = newValue }
         }
+        package var hasPsi: Bool { self.underlying.has(2) }
     }
 
     /// runtime.v1.KeyValue
@@ -1161,6 +1199,8 @@ extension CRI {
             get { self.underlying[2] }
             set { self.underlying[2] = newValue }
         }
+        package var hasResources: Bool { self.underlying.has(1) }
+        package var hasSecurityContext: Bool { self.underlying.has(2) }
     }
 
     /// runtime.v1.LinuxContainerResources
@@ -1283,6 +1323,13 @@ extension CRI {
             get { self.underlying[17] }
             set { self.underlying[17] = newValue }
         }
+        package var hasCapabilities: Bool { self.underlying.has(1) }
+        package var hasNamespaceOptions: Bool { self.underlying.has(3) }
+        package var hasSelinuxOptions: Bool { self.underlying.has(4) }
+        package var hasRunAsUser: Bool { self.underlying.has(5) }
+        package var hasRunAsGroup: Bool { self.underlying.has(12) }
+        package var hasSeccomp: Bool { self.underlying.has(15) }
+        package var hasApparmor: Bool { self.underlying.has(16) }
     }
 
     /// runtime.v1.LinuxContainerUser
@@ -1329,6 +1376,9 @@ extension CRI {
             get { self.underlying[5] }
             set { self.underlying[5] = newValue }
         }
+        package var hasSecurityContext: Bool { self.underlying.has(2) }
+        package var hasOverhead: Bool { self.underlying.has(4) }
+        package var hasResources: Bool { self.underlying.has(5) }
     }
 
     /// runtime.v1.LinuxPodSandboxStats
@@ -1360,6 +1410,11 @@ extension CRI {
             get { self.underlying[6] }
             set { self.underlying[6] = newValue }
         }
+        package var hasCpu: Bool { self.underlying.has(1) }
+        package var hasMemory: Bool { self.underlying.has(2) }
+        package var hasNetwork: Bool { self.underlying.has(3) }
+        package var hasProcess: Bool { self.underlying.has(4) }
+        package var hasIo: Bool { self.underlying.has(6) }
     }
 
     /// runtime.v1.LinuxPodSandboxStatus
@@ -1371,6 +1426,7 @@ extension CRI {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
+        package var hasNamespaces: Bool { self.underlying.has(1) }
     }
 
     /// runtime.v1.LinuxRuntimeConfiguration
@@ -1433,6 +1489,12 @@ extension CRI {
             get { self.underlying[11] }
             set { self.underlying[11] = newValue }
         }
+        package var hasNamespaceOptions: Bool { self.underlying.has(1) }
+        package var hasSelinuxOptions: Bool { self.underlying.has(2) }
+        package var hasRunAsUser: Bool { self.underlying.has(3) }
+        package var hasRunAsGroup: Bool { self.underlying.has(8) }
+        package var hasSeccomp: Bool { self.underlying.has(9) }
+        package var hasApparmor: Bool { self.underlying.has(10) }
     }
 
     /// runtime.v1.ListContainerStatsRequest
@@ -1444,6 +1506,7 @@ extension CRI {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
+        package var hasFilter: Bool { self.underlying.has(1) }
     }
 
     /// runtime.v1.ListContainerStatsResponse
@@ -1466,6 +1529,7 @@ extension CRI {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
+        package var hasFilter: Bool { self.underlying.has(1) }
     }
 
     /// runtime.v1.ListContainersResponse
@@ -1488,6 +1552,7 @@ extension CRI {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
+        package var hasFilter: Bool { self.underlying.has(1) }
     }
 
     /// runtime.v1.ListImagesResponse
@@ -1546,6 +1611,7 @@ extension CRI {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
+        package var hasFilter: Bool { self.underlying.has(1) }
     }
 
     /// runtime.v1.ListPodSandboxResponse
@@ -1568,6 +1634,7 @@ extension CRI {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
+        package var hasFilter: Bool { self.underlying.has(1) }
     }
 
     /// runtime.v1.ListPodSandboxStatsResponse
@@ -1618,6 +1685,13 @@ extension CRI {
             get { self.underlying[8] }
             set { self.underlying[8] = newValue }
         }
+        package var hasWorkingSetBytes: Bool { self.underlying.has(2) }
+        package var hasAvailableBytes: Bool { self.underlying.has(3) }
+        package var hasUsageBytes: Bool { self.underlying.has(4) }
+        package var hasRssBytes: Bool { self.underlying.has(5) }
+        package var hasPageFaults: Bool { self.underlying.has(6) }
+        package var hasMajorPageFaults: Bool { self.underlying.has(7) }
+        package var hasPsi: Bool { self.underlying.has(8) }
     }
 
     /// runtime.v1.Metric
@@ -1645,6 +1719,7 @@ extension CRI {
             get { self.underlying[5] }
             set { self.underlying[5] = newValue }
         }
+        package var hasValue: Bool { self.underlying.has(5) }
     }
 
     /// runtime.v1.MetricDescriptor
@@ -1711,6 +1786,7 @@ extension CRI {
             get { self.underlying[10] }
             set { self.underlying[10] = newValue }
         }
+        package var hasImage: Bool { self.underlying.has(9) }
     }
 
     /// runtime.v1.Namespace
@@ -1722,6 +1798,7 @@ extension CRI {
             get { self.underlying[2] }
             set { self.underlying[2] = newValue }
         }
+        package var hasOptions: Bool { self.underlying.has(2) }
     }
 
     /// runtime.v1.NamespaceOption
@@ -1749,6 +1826,7 @@ extension CRI {
             get { self.underlying[5] }
             set { self.underlying[5] = newValue }
         }
+        package var hasUsernsOptions: Bool { self.underlying.has(5) }
     }
 
     /// runtime.v1.NetworkConfig
@@ -1787,6 +1865,10 @@ extension CRI {
             get { self.underlying[5] }
             set { self.underlying[5] = newValue }
         }
+        package var hasRxBytes: Bool { self.underlying.has(2) }
+        package var hasRxErrors: Bool { self.underlying.has(3) }
+        package var hasTxBytes: Bool { self.underlying.has(4) }
+        package var hasTxErrors: Bool { self.underlying.has(5) }
     }
 
     /// runtime.v1.NetworkUsage
@@ -1806,6 +1888,7 @@ extension CRI {
             get { self.underlying[list: 3] }
             set { self.underlying[list: 3] = newValue }
         }
+        package var hasDefaultInterface: Bool { self.underlying.has(2) }
     }
 
     /// runtime.v1.PodIP
@@ -1852,6 +1935,7 @@ extension CRI {
             get { self.underlying[7] }
             set { self.underlying[7] = newValue }
         }
+        package var hasMetadata: Bool { self.underlying.has(2) }
     }
 
     /// runtime.v1.PodSandboxAttributes
@@ -1875,6 +1959,7 @@ extension CRI {
             get { self.underlying[map: 4] }
             set { self.underlying[map: 4] = newValue }
         }
+        package var hasMetadata: Bool { self.underlying.has(2) }
     }
 
     /// runtime.v1.PodSandboxConfig
@@ -1918,6 +2003,10 @@ extension CRI {
             get { self.underlying[9] }
             set { self.underlying[9] = newValue }
         }
+        package var hasMetadata: Bool { self.underlying.has(1) }
+        package var hasDnsConfig: Bool { self.underlying.has(4) }
+        package var hasLinux: Bool { self.underlying.has(8) }
+        package var hasWindows: Bool { self.underlying.has(9) }
     }
 
     /// runtime.v1.PodSandboxFilter
@@ -1937,6 +2026,7 @@ extension CRI {
             get { self.underlying[map: 3] }
             set { self.underlying[map: 3] = newValue }
         }
+        package var hasState: Bool { self.underlying.has(2) }
     }
 
     /// runtime.v1.PodSandboxMetadata
@@ -2024,6 +2114,9 @@ extension CRI {
             get { self.underlying[3] }
             set { self.underlying[3] = newValue }
         }
+        package var hasAttributes: Bool { self.underlying.has(1) }
+        package var hasLinux: Bool { self.underlying.has(2) }
+        package var hasWindows: Bool { self.underlying.has(3) }
     }
 
     /// runtime.v1.PodSandboxStatsFilter
@@ -2061,6 +2154,7 @@ extension CRI {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
+        package var hasStats: Bool { self.underlying.has(1) }
     }
 
     /// runtime.v1.PodSandboxStatus
@@ -2104,6 +2198,9 @@ extension CRI {
             get { self.underlying[9] }
             set { self.underlying[9] = newValue }
         }
+        package var hasMetadata: Bool { self.underlying.has(2) }
+        package var hasNetwork: Bool { self.underlying.has(5) }
+        package var hasLinux: Bool { self.underlying.has(6) }
     }
 
     /// runtime.v1.PodSandboxStatusRequest
@@ -2142,6 +2239,7 @@ extension CRI {
             get { self.underlying[4] }
             set { self.underlying[4] = newValue }
         }
+        package var hasStatus: Bool { self.underlying.has(1) }
     }
 
     /// runtime.v1.PortForwardRequest
@@ -2206,6 +2304,7 @@ extension CRI {
             get { self.underlying[2] }
             set { self.underlying[2] = newValue }
         }
+        package var hasProcessCount: Bool { self.underlying.has(2) }
     }
 
     /// runtime.v1.PsiData
@@ -2244,6 +2343,8 @@ extension CRI {
             get { self.underlying[2] }
             set { self.underlying[2] = newValue }
         }
+        package var hasFull: Bool { self.underlying.has(1) }
+        package var hasSome: Bool { self.underlying.has(2) }
     }
 
     /// runtime.v1.PullImageRequest
@@ -2263,6 +2364,9 @@ extension CRI {
             get { self.underlying[3] }
             set { self.underlying[3] = newValue }
         }
+        package var hasImage: Bool { self.underlying.has(1) }
+        package var hasAuth: Bool { self.underlying.has(2) }
+        package var hasSandboxConfig: Bool { self.underlying.has(3) }
     }
 
     /// runtime.v1.PullImageResponse
@@ -2303,6 +2407,7 @@ extension CRI {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
+        package var hasImage: Bool { self.underlying.has(1) }
     }
 
     /// runtime.v1.RemoveImageResponse
@@ -2361,6 +2466,7 @@ extension CRI {
             get { self.underlying[2] }
             set { self.underlying[2] = newValue }
         }
+        package var hasConfig: Bool { self.underlying.has(1) }
     }
 
     /// runtime.v1.RunPodSandboxResponse
@@ -2406,6 +2512,7 @@ extension CRI {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
+        package var hasNetworkConfig: Bool { self.underlying.has(1) }
     }
 
     /// runtime.v1.RuntimeConfigRequest
@@ -2424,6 +2531,7 @@ extension CRI {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
+        package var hasLinux: Bool { self.underlying.has(1) }
     }
 
     /// runtime.v1.RuntimeFeatures
@@ -2454,6 +2562,7 @@ extension CRI {
             get { self.underlying[2] }
             set { self.underlying[2] = newValue }
         }
+        package var hasFeatures: Bool { self.underlying.has(2) }
     }
 
     /// runtime.v1.RuntimeHandlerFeatures
@@ -2579,6 +2688,8 @@ extension CRI {
             get { self.underlying[4] }
             set { self.underlying[4] = newValue }
         }
+        package var hasStatus: Bool { self.underlying.has(1) }
+        package var hasFeatures: Bool { self.underlying.has(4) }
     }
 
     /// runtime.v1.StopContainerRequest
@@ -2630,6 +2741,7 @@ extension CRI {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
+        package var hasFilter: Bool { self.underlying.has(1) }
     }
 
     /// runtime.v1.StreamContainerStatsResponse
@@ -2652,6 +2764,7 @@ extension CRI {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
+        package var hasFilter: Bool { self.underlying.has(1) }
     }
 
     /// runtime.v1.StreamContainersResponse
@@ -2674,6 +2787,7 @@ extension CRI {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
+        package var hasFilter: Bool { self.underlying.has(1) }
     }
 
     /// runtime.v1.StreamImagesResponse
@@ -2714,6 +2828,7 @@ extension CRI {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
+        package var hasFilter: Bool { self.underlying.has(1) }
     }
 
     /// runtime.v1.StreamPodSandboxStatsResponse
@@ -2736,6 +2851,7 @@ extension CRI {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
+        package var hasFilter: Bool { self.underlying.has(1) }
     }
 
     /// runtime.v1.StreamPodSandboxesResponse
@@ -2766,6 +2882,8 @@ extension CRI {
             get { self.underlying[3] }
             set { self.underlying[3] = newValue }
         }
+        package var hasSwapAvailableBytes: Bool { self.underlying.has(2) }
+        package var hasSwapUsageBytes: Bool { self.underlying.has(3) }
     }
 
     /// runtime.v1.UInt64Value
@@ -2800,6 +2918,8 @@ extension CRI {
             get { self.underlying[map: 4] }
             set { self.underlying[map: 4] = newValue }
         }
+        package var hasLinux: Bool { self.underlying.has(2) }
+        package var hasWindows: Bool { self.underlying.has(3) }
     }
 
     /// runtime.v1.UpdateContainerResourcesResponse
@@ -2826,6 +2946,8 @@ extension CRI {
             get { self.underlying[3] }
             set { self.underlying[3] = newValue }
         }
+        package var hasOverhead: Bool { self.underlying.has(2) }
+        package var hasResources: Bool { self.underlying.has(3) }
     }
 
     /// runtime.v1.UpdatePodSandboxResourcesResponse
@@ -2844,6 +2966,7 @@ extension CRI {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
+        package var hasRuntimeConfig: Bool { self.underlying.has(1) }
     }
 
     /// runtime.v1.UpdateRuntimeConfigResponse
@@ -2919,6 +3042,8 @@ extension CRI {
             get { self.underlying[2] }
             set { self.underlying[2] = newValue }
         }
+        package var hasResources: Bool { self.underlying.has(1) }
+        package var hasSecurityContext: Bool { self.underlying.has(2) }
     }
 
     /// runtime.v1.WindowsContainerResources
@@ -2992,6 +3117,10 @@ extension CRI {
             get { self.underlying[4] }
             set { self.underlying[4] = newValue }
         }
+        package var hasAttributes: Bool { self.underlying.has(1) }
+        package var hasCpu: Bool { self.underlying.has(2) }
+        package var hasMemory: Bool { self.underlying.has(3) }
+        package var hasWritableLayer: Bool { self.underlying.has(4) }
     }
 
     /// runtime.v1.WindowsCpuGroupAffinity
@@ -3026,6 +3155,8 @@ extension CRI {
             get { self.underlying[3] }
             set { self.underlying[3] = newValue }
         }
+        package var hasUsageCoreNanoSeconds: Bool { self.underlying.has(2) }
+        package var hasUsageNanoCores: Bool { self.underlying.has(3) }
     }
 
     /// runtime.v1.WindowsFilesystemUsage
@@ -3045,6 +3176,8 @@ extension CRI {
             get { self.underlying[3] }
             set { self.underlying[3] = newValue }
         }
+        package var hasFsId: Bool { self.underlying.has(2) }
+        package var hasUsedBytes: Bool { self.underlying.has(3) }
     }
 
     /// runtime.v1.WindowsMemoryUsage
@@ -3072,6 +3205,10 @@ extension CRI {
             get { self.underlying[5] }
             set { self.underlying[5] = newValue }
         }
+        package var hasWorkingSetBytes: Bool { self.underlying.has(2) }
+        package var hasAvailableBytes: Bool { self.underlying.has(3) }
+        package var hasPageFaults: Bool { self.underlying.has(4) }
+        package var hasCommitMemoryBytes: Bool { self.underlying.has(5) }
     }
 
     /// runtime.v1.WindowsNamespaceOption
@@ -3110,6 +3247,10 @@ extension CRI {
             get { self.underlying[5] }
             set { self.underlying[5] = newValue }
         }
+        package var hasRxBytes: Bool { self.underlying.has(2) }
+        package var hasRxPacketsDropped: Bool { self.underlying.has(3) }
+        package var hasTxBytes: Bool { self.underlying.has(4) }
+        package var hasTxPacketsDropped: Bool { self.underlying.has(5) }
     }
 
     /// runtime.v1.WindowsNetworkUsage
@@ -3129,6 +3270,7 @@ extension CRI {
             get { self.underlying[list: 3] }
             set { self.underlying[list: 3] = newValue }
         }
+        package var hasDefaultInterface: Bool { self.underlying.has(2) }
     }
 
     /// runtime.v1.WindowsPodSandboxConfig
@@ -3140,6 +3282,7 @@ extension CRI {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
+        package var hasSecurityContext: Bool { self.underlying.has(1) }
     }
 
     /// runtime.v1.WindowsPodSandboxStats
@@ -3167,6 +3310,10 @@ extension CRI {
             get { self.underlying[list: 5] }
             set { self.underlying[list: 5] = newValue }
         }
+        package var hasCpu: Bool { self.underlying.has(1) }
+        package var hasMemory: Bool { self.underlying.has(2) }
+        package var hasNetwork: Bool { self.underlying.has(3) }
+        package var hasProcess: Bool { self.underlying.has(4) }
     }
 
     /// runtime.v1.WindowsProcessUsage
@@ -3182,6 +3329,7 @@ extension CRI {
             get { self.underlying[2] }
             set { self.underlying[2] = newValue }
         }
+        package var hasProcessCount: Bool { self.underlying.has(2) }
     }
 
     /// runtime.v1.WindowsSandboxSecurityContext
@@ -3205,6 +3353,7 @@ extension CRI {
             get { self.underlying[4] }
             set { self.underlying[4] = newValue }
         }
+        package var hasNamespaceOptions: Bool { self.underlying.has(4) }
     }
 
     /// The methods of runtime.v1.ImageService.

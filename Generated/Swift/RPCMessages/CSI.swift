@@ -22,6 +22,9 @@ extension CSI {
             get { self.underlying[3] }
             set { self.underlying[3] = newValue }
         }
+        package var hasBlock: Bool { self.underlying.has(1) }
+        package var hasMount: Bool { self.underlying.has(2) }
+        package var hasAccessMode: Bool { self.underlying.has(3) }
 
         /// csi.v1.VolumeCapability.BlockVolume
         package struct BlockVolume: TypedMessage, FieldValue {
@@ -105,6 +108,7 @@ extension CSI {
             get { self.underlying[map: 6] }
             set { self.underlying[map: 6] = newValue }
         }
+        package var hasVolumeCapability: Bool { self.underlying.has(4) }
     }
 
     /// csi.v1.NodeStageVolumeResponse
@@ -173,6 +177,7 @@ extension CSI {
             get { self.underlying[map: 8] }
             set { self.underlying[map: 8] = newValue }
         }
+        package var hasVolumeCapability: Bool { self.underlying.has(5) }
     }
 
     /// csi.v1.NodePublishVolumeResponse
@@ -310,6 +315,8 @@ extension CSI {
             get { self.underlying[map: 6] }
             set { self.underlying[map: 6] = newValue }
         }
+        package var hasCapacityRange: Bool { self.underlying.has(3) }
+        package var hasVolumeCapability: Bool { self.underlying.has(5) }
     }
 
     /// csi.v1.NodeExpandVolumeResponse
@@ -339,6 +346,7 @@ extension CSI {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
+        package var hasRpc: Bool { self.underlying.has(1) }
 
         /// csi.v1.NodeServiceCapability.RPC
         package struct RPC: TypedMessage, FieldValue {
@@ -411,6 +419,7 @@ extension CSI {
             get { self.underlying[3] }
             set { self.underlying[3] = newValue }
         }
+        package var hasAccessibleTopology: Bool { self.underlying.has(3) }
     }
 
     /// csi.v1.GetPluginInfoRequest
@@ -456,6 +465,8 @@ extension CSI {
             get { self.underlying[2] }
             set { self.underlying[2] = newValue }
         }
+        package var hasService: Bool { self.underlying.has(1) }
+        package var hasVolumeExpansion: Bool { self.underlying.has(2) }
 
         /// csi.v1.PluginCapability.Service
         package struct Service: TypedMessage, FieldValue {
@@ -525,6 +536,7 @@ extension CSI {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
+        package var hasReady: Bool { self.underlying.has(1) }
     }
 
     /// csi.v1.VolumeContentSource
@@ -541,6 +553,8 @@ extension CSI {
             get { self.underlying[2] }
             set { self.underlying[2] = newValue }
         }
+        package var hasSnapshot: Bool { self.underlying.has(1) }
+        package var hasVolume: Bool { self.underlying.has(2) }
 
         /// csi.v1.VolumeContentSource.SnapshotSource
         package struct SnapshotSource: TypedMessage, FieldValue {
@@ -609,6 +623,9 @@ extension CSI {
             get { self.underlying[7] }
             set { self.underlying[7] = newValue }
         }
+        package var hasCapacityRange: Bool { self.underlying.has(2) }
+        package var hasVolumeContentSource: Bool { self.underlying.has(6) }
+        package var hasAccessibilityRequirements: Bool { self.underlying.has(7) }
     }
 
     /// csi.v1.Volume
@@ -636,6 +653,7 @@ extension CSI {
             get { self.underlying[list: 5] }
             set { self.underlying[list: 5] = newValue }
         }
+        package var hasContentSource: Bool { self.underlying.has(4) }
     }
 
     /// csi.v1.CreateVolumeResponse
@@ -647,6 +665,7 @@ extension CSI {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
+        package var hasVolume: Bool { self.underlying.has(1) }
     }
 
     /// csi.v1.DeleteVolumeRequest
@@ -699,6 +718,7 @@ extension CSI {
             get { self.underlying[2] }
             set { self.underlying[2] = newValue }
         }
+        package var hasConfirmed: Bool { self.underlying.has(1) }
 
         /// csi.v1.ValidateVolumeCapabilitiesResponse.Confirmed
         package struct Confirmed: TypedMessage, FieldValue {
@@ -728,6 +748,7 @@ extension CSI {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
+        package var hasRpc: Bool { self.underlying.has(1) }
 
         /// csi.v1.ControllerServiceCapability.RPC
         package struct RPC: TypedMessage, FieldValue {
@@ -808,6 +829,7 @@ extension CSI {
             get { self.underlying[5] }
             set { self.underlying[5] = newValue }
         }
+        package var hasCreationTime: Bool { self.underlying.has(4) }
     }
 
     /// csi.v1.CreateSnapshotResponse
@@ -819,6 +841,7 @@ extension CSI {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
+        package var hasSnapshot: Bool { self.underlying.has(1) }
     }
 
     /// csi.v1.DeleteSnapshotRequest
@@ -852,6 +875,7 @@ extension CSI {
             get { self.underlying[2] }
             set { self.underlying[2] = newValue }
         }
+        package var hasCapacityRange: Bool { self.underlying.has(2) }
     }
 
     /// csi.v1.ControllerExpandVolumeResponse

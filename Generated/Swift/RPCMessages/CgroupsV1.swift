@@ -13,6 +13,7 @@ extension CgroupsV1 {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
+        package var hasUsage: Bool { self.underlying.has(1) }
     }
 
     /// io.containerd.cgroups.v1.CPUUsage
@@ -86,6 +87,7 @@ extension CgroupsV1 {
             get { self.underlying[33] }
             set { self.underlying[33] = newValue }
         }
+        package var hasUsage: Bool { self.underlying.has(33) }
     }
 
     /// io.containerd.cgroups.v1.Metrics
@@ -105,6 +107,9 @@ extension CgroupsV1 {
             get { self.underlying[4] }
             set { self.underlying[4] = newValue }
         }
+        package var hasPids: Bool { self.underlying.has(2) }
+        package var hasCpu: Bool { self.underlying.has(3) }
+        package var hasMemory: Bool { self.underlying.has(4) }
     }
 
     /// io.containerd.cgroups.v1.PidsStat

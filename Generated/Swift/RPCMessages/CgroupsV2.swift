@@ -45,6 +45,7 @@ extension CgroupsV2 {
             get { self.underlying[9] }
             set { self.underlying[9] = newValue }
         }
+        package var hasPsi: Bool { self.underlying.has(7) }
     }
 
     /// io.containerd.cgroups.v2.HugeTlbStat
@@ -114,6 +115,7 @@ extension CgroupsV2 {
             get { self.underlying[2] }
             set { self.underlying[2] = newValue }
         }
+        package var hasPsi: Bool { self.underlying.has(2) }
     }
 
     /// io.containerd.cgroups.v2.MemoryEvents
@@ -304,6 +306,7 @@ extension CgroupsV2 {
             get { self.underlying[38] }
             set { self.underlying[38] = newValue }
         }
+        package var hasPsi: Bool { self.underlying.has(38) }
     }
 
     /// io.containerd.cgroups.v2.Metrics
@@ -343,6 +346,12 @@ extension CgroupsV2 {
             get { self.underlying[list: 9] }
             set { self.underlying[list: 9] = newValue }
         }
+        package var hasPids: Bool { self.underlying.has(1) }
+        package var hasCpu: Bool { self.underlying.has(2) }
+        package var hasMemory: Bool { self.underlying.has(4) }
+        package var hasRdma: Bool { self.underlying.has(5) }
+        package var hasIo: Bool { self.underlying.has(6) }
+        package var hasMemoryEvents: Bool { self.underlying.has(8) }
     }
 
     /// io.containerd.cgroups.v2.NetworkStat
@@ -424,6 +433,8 @@ extension CgroupsV2 {
             get { self.underlying[2] }
             set { self.underlying[2] = newValue }
         }
+        package var hasSome: Bool { self.underlying.has(1) }
+        package var hasFull: Bool { self.underlying.has(2) }
     }
 
     /// io.containerd.cgroups.v2.PidsStat

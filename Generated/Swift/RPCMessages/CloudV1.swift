@@ -98,6 +98,7 @@ extension CloudV1 {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
+        package var hasNode: Bool { self.underlying.has(1) }
     }
 
     /// martlet.cloud.v1.GetInstanceResponse
@@ -157,6 +158,7 @@ extension CloudV1 {
             get { self.underlying[2] }
             set { self.underlying[2] = newValue }
         }
+        package var hasTarget: Bool { self.underlying.has(2) }
     }
 
     /// martlet.cloud.v1.ListRoutesRequest
@@ -195,6 +197,7 @@ extension CloudV1 {
             get { self.underlying[2] }
             set { self.underlying[2] = newValue }
         }
+        package var hasRoute: Bool { self.underlying.has(2) }
     }
 
     /// martlet.cloud.v1.CreateRouteResponse
@@ -218,6 +221,7 @@ extension CloudV1 {
             get { self.underlying[2] }
             set { self.underlying[2] = newValue }
         }
+        package var hasRoute: Bool { self.underlying.has(2) }
     }
 
     /// martlet.cloud.v1.DeleteRouteResponse
@@ -359,6 +363,7 @@ extension CloudV1 {
             get { self.underlying[list: 3] }
             set { self.underlying[list: 3] = newValue }
         }
+        package var hasLoadBalancer: Bool { self.underlying.has(2) }
     }
 
     /// martlet.cloud.v1.EnsureLoadBalancerResponse

@@ -21,6 +21,7 @@ extension ContainerdEvents {
             get { self.underlying[3] }
             set { self.underlying[3] = newValue }
         }
+        package var hasRuntime: Bool { self.underlying.has(3) }
 
         /// containerd.events.ContainerCreate.Runtime
         package struct Runtime: TypedMessage, FieldValue {
@@ -35,6 +36,7 @@ extension ContainerdEvents {
                 get { self.underlying[2] }
                 set { self.underlying[2] = newValue }
             }
+            package var hasOptions: Bool { self.underlying.has(2) }
         }
     }
 
@@ -167,6 +169,7 @@ extension ContainerdEvents {
             get { self.underlying[3] }
             set { self.underlying[3] = newValue }
         }
+        package var hasExitedAt: Bool { self.underlying.has(3) }
     }
 
     /// containerd.events.SandboxStart
@@ -277,6 +280,7 @@ extension ContainerdEvents {
             get { self.underlying[6] }
             set { self.underlying[6] = newValue }
         }
+        package var hasIo: Bool { self.underlying.has(4) }
     }
 
     /// containerd.events.TaskDelete
@@ -304,6 +308,7 @@ extension ContainerdEvents {
             get { self.underlying[5] }
             set { self.underlying[5] = newValue }
         }
+        package var hasExitedAt: Bool { self.underlying.has(4) }
     }
 
     /// containerd.events.TaskExecAdded
@@ -365,6 +370,7 @@ extension ContainerdEvents {
             get { self.underlying[5] }
             set { self.underlying[5] = newValue }
         }
+        package var hasExitedAt: Bool { self.underlying.has(5) }
     }
 
     /// containerd.events.TaskIO

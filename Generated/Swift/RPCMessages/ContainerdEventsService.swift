@@ -13,6 +13,7 @@ extension ContainerdEventsService {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
+        package var hasEnvelope: Bool { self.underlying.has(1) }
     }
 
     /// containerd.services.events.v1.PublishRequest
@@ -28,6 +29,7 @@ extension ContainerdEventsService {
             get { self.underlying[2] }
             set { self.underlying[2] = newValue }
         }
+        package var hasEvent: Bool { self.underlying.has(2) }
     }
 
     /// containerd.services.events.v1.SubscribeRequest

@@ -13,6 +13,7 @@ extension ContainerdEventsTTRPC {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
+        package var hasEnvelope: Bool { self.underlying.has(1) }
     }
 
     /// The methods of containerd.services.events.ttrpc.v1.Events.

@@ -61,6 +61,7 @@ extension ContainerdTask {
             get { self.underlying[10] }
             set { self.underlying[10] = newValue }
         }
+        package var hasExitedAt: Bool { self.underlying.has(10) }
     }
 
     /// containerd.v1.types.ProcessInfo
@@ -76,6 +77,7 @@ extension ContainerdTask {
             get { self.underlying[2] }
             set { self.underlying[2] = newValue }
         }
+        package var hasInfo: Bool { self.underlying.has(2) }
     }
 
 }

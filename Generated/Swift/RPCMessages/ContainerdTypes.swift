@@ -48,6 +48,8 @@ extension ContainerdTypes {
             get { self.underlying[map: 4] }
             set { self.underlying[map: 4] = newValue }
         }
+        package var hasMount: Bool { self.underlying.has(1) }
+        package var hasMountedAt: Bool { self.underlying.has(2) }
     }
 
     /// containerd.types.Descriptor
@@ -94,6 +96,8 @@ extension ContainerdTypes {
             get { self.underlying[4] }
             set { self.underlying[4] = newValue }
         }
+        package var hasTimestamp: Bool { self.underlying.has(1) }
+        package var hasEvent: Bool { self.underlying.has(4) }
     }
 
     /// containerd.types.Metric
@@ -113,6 +117,8 @@ extension ContainerdTypes {
             get { self.underlying[3] }
             set { self.underlying[3] = newValue }
         }
+        package var hasTimestamp: Bool { self.underlying.has(1) }
+        package var hasData: Bool { self.underlying.has(3) }
     }
 
     /// containerd.types.Mount
@@ -190,6 +196,9 @@ extension ContainerdTypes {
             get { self.underlying[map: 5] }
             set { self.underlying[map: 5] = newValue }
         }
+        package var hasVersion: Bool { self.underlying.has(2) }
+        package var hasOptions: Bool { self.underlying.has(3) }
+        package var hasFeatures: Bool { self.underlying.has(4) }
     }
 
     /// containerd.types.RuntimeRequest
@@ -205,6 +214,7 @@ extension ContainerdTypes {
             get { self.underlying[2] }
             set { self.underlying[2] = newValue }
         }
+        package var hasOptions: Bool { self.underlying.has(2) }
     }
 
     /// containerd.types.RuntimeVersion
@@ -259,6 +269,10 @@ extension ContainerdTypes {
             get { self.underlying[10] }
             set { self.underlying[10] = newValue }
         }
+        package var hasRuntime: Bool { self.underlying.has(2) }
+        package var hasSpec: Bool { self.underlying.has(3) }
+        package var hasCreatedAt: Bool { self.underlying.has(5) }
+        package var hasUpdatedAt: Bool { self.underlying.has(6) }
 
         /// containerd.types.Sandbox.Runtime
         package struct Runtime: TypedMessage, FieldValue {
@@ -273,6 +287,7 @@ extension ContainerdTypes {
                 get { self.underlying[2] }
                 set { self.underlying[2] = newValue }
             }
+            package var hasOptions: Bool { self.underlying.has(2) }
         }
     }
 

@@ -50,6 +50,7 @@ extension DRAHealthAPI {
             get { self.underlying[5] }
             set { self.underlying[5] = newValue }
         }
+        package var hasDevice: Bool { self.underlying.has(1) }
     }
 
     /// v1alpha1.NodeWatchResourcesRequest

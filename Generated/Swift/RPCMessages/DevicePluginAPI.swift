@@ -49,6 +49,7 @@ extension DevicePluginAPI {
             get { self.underlying[4] }
             set { self.underlying[4] = newValue }
         }
+        package var hasOptions: Bool { self.underlying.has(4) }
     }
 
     /// v1beta1.NUMANode
@@ -91,6 +92,7 @@ extension DevicePluginAPI {
             get { self.underlying[3] }
             set { self.underlying[3] = newValue }
         }
+        package var hasTopology: Bool { self.underlying.has(3) }
     }
 
     /// v1beta1.ListAndWatchResponse

@@ -69,6 +69,7 @@ extension Etcd {
             get { self.underlying[list: 2] }
             set { self.underlying[list: 2] = newValue }
         }
+        package var hasHeader: Bool { self.underlying.has(1) }
     }
 
     /// etcdserverpb.AuthDisableRequest
@@ -87,6 +88,7 @@ extension Etcd {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
+        package var hasHeader: Bool { self.underlying.has(1) }
     }
 
     /// etcdserverpb.AuthEnableRequest
@@ -105,6 +107,7 @@ extension Etcd {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
+        package var hasHeader: Bool { self.underlying.has(1) }
     }
 
     /// etcdserverpb.AuthRoleAddRequest
@@ -127,6 +130,7 @@ extension Etcd {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
+        package var hasHeader: Bool { self.underlying.has(1) }
     }
 
     /// etcdserverpb.AuthRoleDeleteRequest
@@ -149,6 +153,7 @@ extension Etcd {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
+        package var hasHeader: Bool { self.underlying.has(1) }
     }
 
     /// etcdserverpb.AuthRoleGetRequest
@@ -175,6 +180,7 @@ extension Etcd {
             get { self.underlying[list: 2] }
             set { self.underlying[list: 2] = newValue }
         }
+        package var hasHeader: Bool { self.underlying.has(1) }
     }
 
     /// etcdserverpb.AuthRoleGrantPermissionRequest
@@ -190,6 +196,7 @@ extension Etcd {
             get { self.underlying[2] }
             set { self.underlying[2] = newValue }
         }
+        package var hasPerm: Bool { self.underlying.has(2) }
     }
 
     /// etcdserverpb.AuthRoleGrantPermissionResponse
@@ -201,6 +208,7 @@ extension Etcd {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
+        package var hasHeader: Bool { self.underlying.has(1) }
     }
 
     /// etcdserverpb.AuthRoleListRequest
@@ -223,6 +231,7 @@ extension Etcd {
             get { self.underlying[list: 2] }
             set { self.underlying[list: 2] = newValue }
         }
+        package var hasHeader: Bool { self.underlying.has(1) }
     }
 
     /// etcdserverpb.AuthRoleRevokePermissionRequest
@@ -253,6 +262,7 @@ extension Etcd {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
+        package var hasHeader: Bool { self.underlying.has(1) }
     }
 
     /// etcdserverpb.AuthStatusRequest
@@ -279,6 +289,7 @@ extension Etcd {
             get { self.underlying[3] }
             set { self.underlying[3] = newValue }
         }
+        package var hasHeader: Bool { self.underlying.has(1) }
     }
 
     /// etcdserverpb.AuthUserAddRequest
@@ -302,6 +313,7 @@ extension Etcd {
             get { self.underlying[4] }
             set { self.underlying[4] = newValue }
         }
+        package var hasOptions: Bool { self.underlying.has(3) }
     }
 
     /// etcdserverpb.AuthUserAddResponse
@@ -313,6 +325,7 @@ extension Etcd {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
+        package var hasHeader: Bool { self.underlying.has(1) }
     }
 
     /// etcdserverpb.AuthUserChangePasswordRequest
@@ -343,6 +356,7 @@ extension Etcd {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
+        package var hasHeader: Bool { self.underlying.has(1) }
     }
 
     /// etcdserverpb.AuthUserDeleteRequest
@@ -365,6 +379,7 @@ extension Etcd {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
+        package var hasHeader: Bool { self.underlying.has(1) }
     }
 
     /// etcdserverpb.AuthUserGetRequest
@@ -391,6 +406,7 @@ extension Etcd {
             get { self.underlying[list: 2] }
             set { self.underlying[list: 2] = newValue }
         }
+        package var hasHeader: Bool { self.underlying.has(1) }
     }
 
     /// etcdserverpb.AuthUserGrantRoleRequest
@@ -417,6 +433,7 @@ extension Etcd {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
+        package var hasHeader: Bool { self.underlying.has(1) }
     }
 
     /// etcdserverpb.AuthUserListRequest
@@ -439,6 +456,7 @@ extension Etcd {
             get { self.underlying[list: 2] }
             set { self.underlying[list: 2] = newValue }
         }
+        package var hasHeader: Bool { self.underlying.has(1) }
     }
 
     /// etcdserverpb.AuthUserRevokeRoleRequest
@@ -465,6 +483,7 @@ extension Etcd {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
+        package var hasHeader: Bool { self.underlying.has(1) }
     }
 
     /// etcdserverpb.AuthenticateRequest
@@ -495,6 +514,7 @@ extension Etcd {
             get { self.underlying[2] }
             set { self.underlying[2] = newValue }
         }
+        package var hasHeader: Bool { self.underlying.has(1) }
     }
 
     /// etcdserverpb.CompactionRequest
@@ -521,6 +541,7 @@ extension Etcd {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
+        package var hasHeader: Bool { self.underlying.has(1) }
     }
 
     /// etcdserverpb.Compare
@@ -603,6 +624,7 @@ extension Etcd {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
+        package var hasHeader: Bool { self.underlying.has(1) }
     }
 
     /// etcdserverpb.DeleteRangeRequest
@@ -641,6 +663,7 @@ extension Etcd {
             get { self.underlying[list: 3] }
             set { self.underlying[list: 3] = newValue }
         }
+        package var hasHeader: Bool { self.underlying.has(1) }
     }
 
     /// etcdserverpb.DowngradeRequest
@@ -680,6 +703,7 @@ extension Etcd {
             get { self.underlying[2] }
             set { self.underlying[2] = newValue }
         }
+        package var hasHeader: Bool { self.underlying.has(1) }
     }
 
     /// etcdserverpb.HashKVRequest
@@ -710,6 +734,7 @@ extension Etcd {
             get { self.underlying[3] }
             set { self.underlying[3] = newValue }
         }
+        package var hasHeader: Bool { self.underlying.has(1) }
     }
 
     /// etcdserverpb.HashRequest
@@ -732,6 +757,7 @@ extension Etcd {
             get { self.underlying[2] }
             set { self.underlying[2] = newValue }
         }
+        package var hasHeader: Bool { self.underlying.has(1) }
     }
 
     /// etcdserverpb.LeaseCheckpoint
@@ -769,6 +795,7 @@ extension Etcd {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
+        package var hasHeader: Bool { self.underlying.has(1) }
     }
 
     /// etcdserverpb.LeaseGrantRequest
@@ -807,6 +834,7 @@ extension Etcd {
             get { self.underlying[4] }
             set { self.underlying[4] = newValue }
         }
+        package var hasHeader: Bool { self.underlying.has(1) }
     }
 
     /// etcdserverpb.LeaseKeepAliveRequest
@@ -837,6 +865,7 @@ extension Etcd {
             get { self.underlying[3] }
             set { self.underlying[3] = newValue }
         }
+        package var hasHeader: Bool { self.underlying.has(1) }
     }
 
     /// etcdserverpb.LeaseLeasesRequest
@@ -859,6 +888,7 @@ extension Etcd {
             get { self.underlying[list: 2] }
             set { self.underlying[list: 2] = newValue }
         }
+        package var hasHeader: Bool { self.underlying.has(1) }
     }
 
     /// etcdserverpb.LeaseRevokeRequest
@@ -881,6 +911,7 @@ extension Etcd {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
+        package var hasHeader: Bool { self.underlying.has(1) }
     }
 
     /// etcdserverpb.LeaseStatus
@@ -934,6 +965,7 @@ extension Etcd {
             get { self.underlying[list: 5] }
             set { self.underlying[list: 5] = newValue }
         }
+        package var hasHeader: Bool { self.underlying.has(1) }
     }
 
     /// etcdserverpb.Member
@@ -995,6 +1027,8 @@ extension Etcd {
             get { self.underlying[list: 3] }
             set { self.underlying[list: 3] = newValue }
         }
+        package var hasHeader: Bool { self.underlying.has(1) }
+        package var hasMember: Bool { self.underlying.has(2) }
     }
 
     /// etcdserverpb.MemberListRequest
@@ -1021,6 +1055,7 @@ extension Etcd {
             get { self.underlying[list: 2] }
             set { self.underlying[list: 2] = newValue }
         }
+        package var hasHeader: Bool { self.underlying.has(1) }
     }
 
     /// etcdserverpb.MemberPromoteRequest
@@ -1047,6 +1082,7 @@ extension Etcd {
             get { self.underlying[list: 2] }
             set { self.underlying[list: 2] = newValue }
         }
+        package var hasHeader: Bool { self.underlying.has(1) }
     }
 
     /// etcdserverpb.MemberRemoveRequest
@@ -1073,6 +1109,7 @@ extension Etcd {
             get { self.underlying[list: 2] }
             set { self.underlying[list: 2] = newValue }
         }
+        package var hasHeader: Bool { self.underlying.has(1) }
     }
 
     /// etcdserverpb.MemberUpdateRequest
@@ -1103,6 +1140,7 @@ extension Etcd {
             get { self.underlying[list: 2] }
             set { self.underlying[list: 2] = newValue }
         }
+        package var hasHeader: Bool { self.underlying.has(1) }
     }
 
     /// etcdserverpb.MoveLeaderRequest
@@ -1125,6 +1163,7 @@ extension Etcd {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
+        package var hasHeader: Bool { self.underlying.has(1) }
     }
 
     /// etcdserverpb.PutRequest
@@ -1171,6 +1210,8 @@ extension Etcd {
             get { self.underlying[2] }
             set { self.underlying[2] = newValue }
         }
+        package var hasHeader: Bool { self.underlying.has(1) }
+        package var hasPrevKv: Bool { self.underlying.has(2) }
     }
 
     /// etcdserverpb.RangeRequest
@@ -1273,6 +1314,7 @@ extension Etcd {
             get { self.underlying[4] }
             set { self.underlying[4] = newValue }
         }
+        package var hasHeader: Bool { self.underlying.has(1) }
     }
 
     /// etcdserverpb.RequestOp
@@ -1368,6 +1410,7 @@ extension Etcd {
             get { self.underlying[3] }
             set { self.underlying[3] = newValue }
         }
+        package var hasHeader: Bool { self.underlying.has(1) }
     }
 
     /// etcdserverpb.StatusRequest
@@ -1422,6 +1465,7 @@ extension Etcd {
             get { self.underlying[10] }
             set { self.underlying[10] = newValue }
         }
+        package var hasHeader: Bool { self.underlying.has(1) }
     }
 
     /// etcdserverpb.TxnRequest
@@ -1460,6 +1504,7 @@ extension Etcd {
             get { self.underlying[list: 3] }
             set { self.underlying[list: 3] = newValue }
         }
+        package var hasHeader: Bool { self.underlying.has(1) }
     }
 
     /// etcdserverpb.WatchCancelRequest
@@ -1583,6 +1628,7 @@ extension Etcd {
             get { self.underlying[list: 11] }
             set { self.underlying[list: 11] = newValue }
         }
+        package var hasHeader: Bool { self.underlying.has(1) }
     }
 
     /// The methods of etcdserverpb.Auth.

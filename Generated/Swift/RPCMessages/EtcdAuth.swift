@@ -68,6 +68,7 @@ extension EtcdAuth {
             get { self.underlying[4] }
             set { self.underlying[4] = newValue }
         }
+        package var hasOptions: Bool { self.underlying.has(4) }
     }
 
     /// authpb.UserAddOptions

@@ -36,6 +36,8 @@ extension EtcdElection {
             get { self.underlying[2] }
             set { self.underlying[2] = newValue }
         }
+        package var hasHeader: Bool { self.underlying.has(1) }
+        package var hasLeader: Bool { self.underlying.has(2) }
     }
 
     /// v3electionpb.LeaderKey
@@ -85,6 +87,8 @@ extension EtcdElection {
             get { self.underlying[2] }
             set { self.underlying[2] = newValue }
         }
+        package var hasHeader: Bool { self.underlying.has(1) }
+        package var hasKv: Bool { self.underlying.has(2) }
     }
 
     /// v3electionpb.ProclaimRequest
@@ -100,6 +104,7 @@ extension EtcdElection {
             get { self.underlying[2] }
             set { self.underlying[2] = newValue }
         }
+        package var hasLeader: Bool { self.underlying.has(1) }
     }
 
     /// v3electionpb.ProclaimResponse
@@ -111,6 +116,7 @@ extension EtcdElection {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
+        package var hasHeader: Bool { self.underlying.has(1) }
     }
 
     /// v3electionpb.ResignRequest
@@ -122,6 +128,7 @@ extension EtcdElection {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
+        package var hasLeader: Bool { self.underlying.has(1) }
     }
 
     /// v3electionpb.ResignResponse
@@ -133,6 +140,7 @@ extension EtcdElection {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
+        package var hasHeader: Bool { self.underlying.has(1) }
     }
 
     /// The methods of v3electionpb.Election.

@@ -32,6 +32,7 @@ extension EtcdLock {
             get { self.underlying[2] }
             set { self.underlying[2] = newValue }
         }
+        package var hasHeader: Bool { self.underlying.has(1) }
     }
 
     /// v3lockpb.UnlockRequest
@@ -54,6 +55,7 @@ extension EtcdLock {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
+        package var hasHeader: Bool { self.underlying.has(1) }
     }
 
     /// The methods of v3lockpb.Lock.

@@ -21,6 +21,8 @@ extension EtcdMVCC {
             get { self.underlying[3] }
             set { self.underlying[3] = newValue }
         }
+        package var hasKv: Bool { self.underlying.has(2) }
+        package var hasPrevKv: Bool { self.underlying.has(3) }
 
         /// mvccpb.Event.EventType
         package struct EventType: ProtobufEnum {

@@ -45,6 +45,7 @@ extension PodResourcesAPI {
             get { self.underlying[3] }
             set { self.underlying[3] = newValue }
         }
+        package var hasTopology: Bool { self.underlying.has(3) }
     }
 
     /// v1.CDIDevice
@@ -191,6 +192,7 @@ extension PodResourcesAPI {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
+        package var hasPodResources: Bool { self.underlying.has(1) }
     }
 
     /// v1.AllocatableResourcesRequest

@@ -103,6 +103,7 @@ extension ShimBootstrap {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
+        package var hasValue: Bool { self.underlying.has(1) }
     }
 
 }

@@ -33,6 +33,7 @@ extension ShimSandbox {
             get { self.underlying[map: 6] }
             set { self.underlying[map: 6] = newValue }
         }
+        package var hasOptions: Bool { self.underlying.has(4) }
     }
 
     /// containerd.runtime.sandbox.v1.CreateSandboxResponse
@@ -80,6 +81,7 @@ extension ShimSandbox {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
+        package var hasPlatform: Bool { self.underlying.has(1) }
     }
 
     /// containerd.runtime.sandbox.v1.SandboxMetricsRequest
@@ -102,6 +104,7 @@ extension ShimSandbox {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
+        package var hasMetrics: Bool { self.underlying.has(1) }
     }
 
     /// containerd.runtime.sandbox.v1.SandboxStatusRequest
@@ -152,6 +155,9 @@ extension ShimSandbox {
             get { self.underlying[7] }
             set { self.underlying[7] = newValue }
         }
+        package var hasCreatedAt: Bool { self.underlying.has(5) }
+        package var hasExitedAt: Bool { self.underlying.has(6) }
+        package var hasExtra: Bool { self.underlying.has(7) }
     }
 
     /// containerd.runtime.sandbox.v1.ShutdownSandboxRequest
@@ -200,6 +206,8 @@ extension ShimSandbox {
             get { self.underlying[3] }
             set { self.underlying[3] = newValue }
         }
+        package var hasCreatedAt: Bool { self.underlying.has(2) }
+        package var hasSpec: Bool { self.underlying.has(3) }
     }
 
     /// containerd.runtime.sandbox.v1.StopSandboxRequest
@@ -241,6 +249,7 @@ extension ShimSandbox {
             get { self.underlying[map: 3] }
             set { self.underlying[map: 3] = newValue }
         }
+        package var hasResources: Bool { self.underlying.has(2) }
     }
 
     /// containerd.runtime.sandbox.v1.UpdateSandboxResponse
@@ -274,6 +283,7 @@ extension ShimSandbox {
             get { self.underlying[2] }
             set { self.underlying[2] = newValue }
         }
+        package var hasExitedAt: Bool { self.underlying.has(2) }
     }
 
     /// The methods of containerd.runtime.sandbox.v1.Sandbox.

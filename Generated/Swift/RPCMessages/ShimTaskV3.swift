@@ -21,6 +21,7 @@ extension ShimTaskV3 {
             get { self.underlying[3] }
             set { self.underlying[3] = newValue }
         }
+        package var hasOptions: Bool { self.underlying.has(3) }
     }
 
     /// containerd.task.v3.CloseIORequest
@@ -117,6 +118,7 @@ extension ShimTaskV3 {
             get { self.underlying[10] }
             set { self.underlying[10] = newValue }
         }
+        package var hasOptions: Bool { self.underlying.has(10) }
     }
 
     /// containerd.task.v3.CreateTaskResponse
@@ -162,6 +164,7 @@ extension ShimTaskV3 {
             get { self.underlying[3] }
             set { self.underlying[3] = newValue }
         }
+        package var hasExitedAt: Bool { self.underlying.has(3) }
     }
 
     /// containerd.task.v3.ExecProcessRequest
@@ -197,6 +200,7 @@ extension ShimTaskV3 {
             get { self.underlying[7] }
             set { self.underlying[7] = newValue }
         }
+        package var hasSpec: Bool { self.underlying.has(7) }
     }
 
     /// containerd.task.v3.ExecProcessResponse
@@ -401,6 +405,7 @@ extension ShimTaskV3 {
             get { self.underlying[11] }
             set { self.underlying[11] = newValue }
         }
+        package var hasExitedAt: Bool { self.underlying.has(10) }
     }
 
     /// containerd.task.v3.StatsRequest
@@ -423,6 +428,7 @@ extension ShimTaskV3 {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
+        package var hasStats: Bool { self.underlying.has(1) }
     }
 
     /// containerd.task.v3.UpdateTaskRequest
@@ -442,6 +448,7 @@ extension ShimTaskV3 {
             get { self.underlying[map: 3] }
             set { self.underlying[map: 3] = newValue }
         }
+        package var hasResources: Bool { self.underlying.has(2) }
     }
 
     /// containerd.task.v3.WaitRequest
@@ -472,6 +479,7 @@ extension ShimTaskV3 {
             get { self.underlying[2] }
             set { self.underlying[2] = newValue }
         }
+        package var hasExitedAt: Bool { self.underlying.has(2) }
     }
 
     /// The methods of containerd.task.v3.Task.

@@ -312,6 +312,7 @@ extension StorePeer {
             get { self.underlying[3] }
             set { self.underlying[3] = newValue }
         }
+        package var hasAnnouncement: Bool { self.underlying.has(1) }
     }
 
     /// martlet.store.SnapshotAnswer

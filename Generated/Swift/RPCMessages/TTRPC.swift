@@ -44,6 +44,7 @@ extension TTRPC {
             get { self.underlying[2] }
             set { self.underlying[2] = newValue }
         }
+        package var hasStatus: Bool { self.underlying.has(1) }
     }
 
     /// ttrpc.StringList

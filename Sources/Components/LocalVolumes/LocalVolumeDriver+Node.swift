@@ -72,7 +72,7 @@ extension CSI.VolumeCapability {
     /// Returns the flags of the bind mount, and throws for a capability that a directory cannot have. All access modes
     /// are supported, because the volume's topology brings all its pods to one node.
     func mountFlags() throws(GRPCStatus) -> MountFlags {
-        guard self.underlying.has(2) else {
+        guard self.hasMount else {
             throw GRPCStatus(.invalidArgument, "volumes are directories: volumeMode Block is not supported")
         }
         let possible: MountFlags = [

@@ -1,6 +1,7 @@
-// The protobuf form of mvccpb.KeyValue, written by hand because each put and each read passes through it:
-//   1 key (bytes)  2 create_revision  3 mod_revision  4 version (varints)  5 value (bytes)  6 lease (varint)
+// The protobuf form of mvccpb.KeyValue, written by hand because each put and each read passes through it.
 extension KeyValue {
+    private typealias Field = FieldNumber.KeyValue
+
     /// The size of the protobuf encoding in bytes.
     package var encodedCount: Int {
         Self.size(self.key) + Self.size(self.value) + Self.size(self.createRevision) + Self.size(self.modRevision)
@@ -9,12 +10,12 @@ extension KeyValue {
 
     /// Writes the protobuf encoding.
     func encode(into writer: inout RecordWriter) {
-        Self.write(0x0A, self.key, to: &writer)
-        Self.write(0x10, self.createRevision, to: &writer)
-        Self.write(0x18, self.modRevision, to: &writer)
-        Self.write(0x20, self.version, to: &writer)
-        Self.write(0x2A, self.value, to: &writer)
-        Self.write(0x30, self.lease, to: &writer)
+        Self.write(Field.key, self.key, to: &writer)
+        Self.write(Field.createRevision, self.createRevision, to: &writer)
+        Self.write(Field.modRevision, self.modRevision, to: &writer)
+        Self.write(Field.version, self.version, to: &writer)
+        Self.write(Field.value, self.value, to: &writer)
+        Self.write(Field.lease, self.lease, to: &writer)
     }
 
     /// The protobuf encoding.
@@ -27,13 +28,13 @@ extension KeyValue {
         self.init(key: [], modRevision: 0)
         var cursor = Self.cursor(bytes, from: offset)
         while let field = cursor.next(in: bytes) {
-            switch field.tag {
-            case 0x0A: self.key = Self.content(of: field, in: bytes)
-            case 0x10: self.createRevision = Int64(bitPattern: field.value)
-            case 0x18: self.modRevision = Int64(bitPattern: field.value)
-            case 0x20: self.version = Int64(bitPattern: field.value)
-            case 0x2A: self.value = Self.content(of: field, in: bytes)
-            case 0x30: self.lease = Int64(bitPattern: field.value)
+            switch field.number {
+            case Field.key where field.hasLength: self.key = Self.content(of: field, in: bytes)
+            case Field.createRevision where field.isVarint: self.createRevision = Int64(bitPattern: field.value)
+            case Field.modRevision where field.isVarint: self.modRevision = Int64(bitPattern: field.value)
+            case Field.version where field.isVarint: self.version = Int64(bitPattern: field.value)
+            case Field.value where field.hasLength: self.value = Self.content(of: field, in: bytes)
+            case Field.lease where field.isVarint: self.lease = Int64(bitPattern: field.value)
             default: return nil
             }
         }
@@ -45,7 +46,7 @@ extension KeyValue {
     static func valuePlace(encoded bytes: Span<UInt8>, from offset: Int) -> Range<Int>? {
         var cursor = Self.cursor(bytes, from: offset)
         while let field = cursor.next(in: bytes) {
-            if field.tag == 0x2A { return field.content }
+            if field.number == Field.value, field.hasLength { return field.content }
         }
         return cursor.isAtEnd ? bytes.count..<bytes.count : nil
     }
@@ -53,7 +54,7 @@ extension KeyValue {
     /// Returns the key, which is the first field of the encoding that starts at `offset`; nil if it is missing.
     static func key(encoded bytes: Span<UInt8>, from offset: Int) -> [UInt8]? {
         var cursor = Self.cursor(bytes, from: offset)
-        guard let field = cursor.next(in: bytes), field.tag == 0x0A else { return nil }
+        guard let field = cursor.next(in: bytes), field.number == Field.key, field.hasLength else { return nil }
         return Self.content(of: field, in: bytes)
     }
 
@@ -73,16 +74,16 @@ extension KeyValue {
         number == 0 ? 0 : 1 + Varint.size(of: UInt64(bitPattern: number))
     }
 
-    private static func write(_ tag: UInt8, _ field: [UInt8], to writer: inout RecordWriter) {
+    private static func write(_ number: Int, _ field: [UInt8], to writer: inout RecordWriter) {
         guard !field.isEmpty else { return }
-        writer.write(tag)
+        writer.write(UInt8(number << 3 | 2))
         writer.write(varint: UInt64(field.count))
         writer.write(field)
     }
 
-    private static func write(_ tag: UInt8, _ number: Int64, to writer: inout RecordWriter) {
-        guard number != 0 else { return }
-        writer.write(tag)
-        writer.write(varint: UInt64(bitPattern: number))
+    private static func write(_ number: Int, _ value: Int64, to writer: inout RecordWriter) {
+        guard value != 0 else { return }
+        writer.write(UInt8(number << 3))
+        writer.write(varint: UInt64(bitPattern: value))
     }
 }

@@ -70,7 +70,7 @@ package struct Claim<Dependent: BuiltInObject> {
 extension ObjectIndex {
     /// Objects without a controller, by namespace.
     package static let orphan = ObjectIndex("orphan") { message in
-        let metadata: MetaV1.ObjectMeta = message[1]
+        let metadata = ObjectMetadata.of(message)
         return metadata.controllerReference == nil ? [metadata.namespace] : []
     }
 }

@@ -153,7 +153,7 @@ extension Watch where Key == ObjectKey {
         Watch(type, role: .owned, indexes: [.owner, .orphan]) { change, world in
             var keys = Set(change.controllers(ofKind: Owner.self))
             if let new = change.new {
-                let metadata: MetaV1.ObjectMeta = new[1]
+                let metadata = ObjectMetadata.of(new)
                 if metadata.controllerReference == nil, metadata.deletionTimestamp == nil {
                     for candidate in world.list(Owner.self, namespace: metadata.namespace) {
                         guard let found = try? LabelSelector(selector(candidate)), !found.isEverything else { continue }
@@ -170,7 +170,7 @@ extension ObjectChange {
     /// The keys of the object's controlling owners before and after the change.
     fileprivate func controllers<Owner: KubernetesObject>(ofKind owner: Owner.Type) -> [ObjectKey] {
         [self.old, self.new].compactMap(\.self).compactMap { object in
-            let metadata: MetaV1.ObjectMeta = object[1]
+            let metadata = ObjectMetadata.of(object)
             guard let reference = metadata.controllerReference, reference.isOwner(ofKind: owner) else { return nil }
             return ObjectKey(namespace: Owner.isNamespaced ? metadata.namespace : "", name: reference.name)
         }

@@ -84,7 +84,7 @@ public struct Write: Hashable, Sendable {
         guard let requiredOwner, case .apply(let resource, let key, _, _, _) = self.action else { return }
         let world = world()
         for object in self.scopes.compactMap({ world[$0][key] }) {
-            let metadata: MetaV1.ObjectMeta = object[1]
+            let metadata = ObjectMetadata.of(object)
             guard metadata.controllerReference?.uid != requiredOwner else { continue }
             throw .badRequest("\(resource.groupResource) \"\(key.name)\" exists, and does not belong to this owner")
         }

@@ -124,7 +124,7 @@ struct WriteExecutor: Sendable {
         guard answer.schema.metadata == "object" || answer.unstructured != nil else {
             return self.informers.observe(deleted: key, uid: uid, in: resource)
         }
-        let metadata: MetaV1.ObjectMeta = answer[1]
+        let metadata = ObjectMetadata.of(answer)
         let isKept = !metadata.finalizers.isEmpty || (metadata.deletionGracePeriodSeconds ?? 0) > 0
         if metadata.deletionTimestamp != nil, isKept {
             self.informers.observe(written: answer, in: resource)
@@ -160,7 +160,7 @@ struct WriteExecutor: Sendable {
     private func requireGone(_ resource: GroupVersionResource, key: ObjectKey, uid: String) async throws {
         do {
             let found = try await self.client.get(resource, namespace: key.namespace.nonEmpty, name: key.name)
-            let metadata: MetaV1.ObjectMeta = found[1]
+            let metadata = ObjectMetadata.of(found)
             if uid.isEmpty || metadata.uid == uid {
                 throw NotYet(description: "\(resource.groupResource) \(key) exists")
             }
@@ -172,14 +172,14 @@ struct WriteExecutor: Sendable {
     /// Checks a resource version with the informers' client, because a controller's own service account may not be
     /// allowed to read all of the objects that it decides from.
     private func requireVersion(_ version: String, resource: GroupVersionResource, key: ObjectKey) async throws {
-        let metadata: MetaV1.ObjectMeta? = try await self.informers.refresh(key, in: resource).map { $0[1] }
+        let metadata = try await self.informers.refresh(key, in: resource).map(ObjectMetadata.of)
         guard metadata?.resourceVersion ?? "" == version else {
             throw NotYet(description: "\(resource.groupResource) \(key) has changed")
         }
     }
 
     private func observe(_ object: Message, _ resource: GroupVersionResource) -> String {
-        let metadata: MetaV1.ObjectMeta = object[1]
+        let metadata = ObjectMetadata.of(object)
         // Removing the last finalizer deletes the object, so the response must not be cached. Pods and namespaces have
         // other reasons to stay.
         let staysWithoutFinalizer = resource == CoreV1.Pod.resource || resource == CoreV1.Namespace.resource
@@ -192,7 +192,7 @@ struct WriteExecutor: Sendable {
     }
 
     private func place(of object: Message) throws -> (GroupVersionResource, ObjectKey) {
-        let metadata: MetaV1.ObjectMeta = object[1]
+        let metadata = ObjectMetadata.of(object)
         if let served { return (served, ObjectKey(metadata)) }
         let kind = GroupVersionKind(
             group: object.schema.group ?? "",

@@ -42,7 +42,7 @@ struct MessageModel {
             )
         }
         self.isMapEntry = raw.options.map { $0.pointee.map_entry != 0 } ?? false
-        guard let options = raw.options, let bytes = unknownField(50001, of: options.pointee.base),
+        guard let options = raw.options, let bytes = encodedRules(in: options.pointee.base),
             let rules = martlet__message_rules__unpack(nil, bytes.count, bytes)
         else { return }
         self.group = optionalText(rules.pointee.group)
@@ -95,7 +95,7 @@ struct FieldModel {
         self.typeName = String(text(raw.type_name).dropFirst())
         self.isRepeated = raw.label.rawValue == 3
         self.oneof = raw.has_oneof_index != 0 ? raw.oneof_index : nil
-        guard let options = raw.options, let bytes = unknownField(50001, of: options.pointee.base),
+        guard let options = raw.options, let bytes = encodedRules(in: options.pointee.base),
             let rules = martlet__field_rules__unpack(nil, bytes.count, bytes)
         else { return }
         defer { martlet__field_rules__free_unpacked(rules, nil) }

@@ -20,6 +20,10 @@ struct Plugin {
                 name: "RPCMessages/schema.c",
                 content: SchemaTableEmitter(model: model, isKubernetes: false).emit()
             ),
+            GeneratedFile(
+                name: "Swift/Wire/FieldNumber+Messages.swift",
+                content: FieldNumberEmitter(model: model).emit()
+            ),
         ]
         let surface = PublicSurface(model)
         for file in model.files where !file.swiftNamespace.isEmpty {

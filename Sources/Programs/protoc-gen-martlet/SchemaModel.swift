@@ -86,7 +86,7 @@ struct FileModel {
         self.services = list(raw.service, raw.n_service).enumerated().map { index, service in
             ServiceModel(service, scope: package, path: [SourceComments.services, Int32(index)], comments: comments)
         }
-        guard let options = raw.options, let rules = unknownField(50001, of: options.pointee.base),
+        guard let options = raw.options, let rules = encodedRules(in: options.pointee.base),
             let file = martlet__file_rules__unpack(nil, rules.count, rules)
         else { return }
         self.swiftNamespace = text(file.pointee.swift_namespace)

@@ -93,9 +93,19 @@ struct ViewEmitter {
 
                 """
         }
+        if !self.file.isKubernetes { out += message.fields.map { self.presence(of: $0, inner) }.joined() }
         for enumeration in message.enums { out += "\n" + self.view(enumeration, inner) }
         for nested in message.nested where !nested.isMapEntry { out += "\n" + self.view(nested, inner) }
         return out + "\(indent)}\n"
+    }
+
+    /// `hasAuth` for a message field `auth`, whose property reads as an empty message when the field is absent.
+    private func presence(of field: FieldModel, _ indent: String) -> String {
+        let isOptional = field.pointer || field.oneof != nil
+        guard self.model.byName[field.typeName] != nil, !field.isRepeated, !isOptional else { return "" }
+        let name = propertyName(field)
+        let capitalized = name.prefix(1).uppercased() + name.dropFirst()
+        return "\(indent)package var has\(capitalized): Bool { self.underlying.has(\(field.number)) }\n"
     }
 
     /// The properties that a manifest shows, in its order.
@@ -231,7 +241,7 @@ private func valueName(_ value: String) -> String {
 }
 
 /// A field's Swift name: its JSON name where that is an identifier, else its protobuf name in camel case.
-private func propertyName(_ field: FieldModel) -> String {
+func propertyName(_ field: FieldModel) -> String {
     if let json = field.json, json.allSatisfy({ $0.isLetter || $0.isNumber }) { return lowerFirst(json) }
     return field.name.contains("_") ? camel(field.name) : lowerFirst(field.name)
 }
@@ -260,6 +270,6 @@ private let keywords: Set<String> = [
     "subscript", "super", "switch", "throw", "throws", "true", "try", "typealias", "var", "where", "while",
 ]
 
-private func escaped(_ name: String) -> String {
+func escaped(_ name: String) -> String {
     keywords.contains(name) ? "`\(name)`" : name
 }

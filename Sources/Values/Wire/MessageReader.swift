@@ -32,8 +32,8 @@ struct MessageReader {
             let descriptor = descriptors[index]
             if let value = self.value(raw, field: field, descriptor: descriptor) {
                 message.append(field.number, value)
-            } else if field.number == 1, schema.isTime, Self.has(raw, descriptor) {
-                message.append(1, .int(0))
+            } else if field.number == FieldNumber.Time.seconds, schema.isTime, Self.has(raw, descriptor) {
+                message.append(field.number, .int(0))
             }
         }
         return message

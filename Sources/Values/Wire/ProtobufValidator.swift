@@ -67,12 +67,12 @@ struct ProtobufValidator {
     {
         var cursor = ProtobufCursor(range)
         while let part = cursor.next(in: self.bytes) {
-            guard part.hasLength || (part.isVarint && part.number == 2) else {
+            guard part.hasLength || (part.isVarint && part.number == FieldNumber.MapEntry.value) else {
                 throw WireError(code: .malformed, message: "\(schema.name).\(field.name): map entry")
             }
-            if part.number == 1 {
+            if part.number == FieldNumber.MapEntry.key {
                 try self.string(schema, field: field, isKey: true, at: part.content)
-            } else if part.number == 2, part.hasLength {
+            } else if part.number == FieldNumber.MapEntry.value, part.hasLength {
                 try self.value(field, schema: schema, at: part.content, depth: depth)
             }
         }

@@ -116,8 +116,9 @@ package struct SharingDecoder {
                 continue
             }
             var inner = ProtobufCursor(record.content)
-            guard record.hasLength, let key = inner.next(from: { bytes[$0] }), key.number == 1, key.hasLength,
-                let entry = inner.next(from: { bytes[$0] }), entry.number == 2, inner.isAtEnd,
+            guard record.hasLength, let key = inner.next(from: { bytes[$0] }), key.hasLength,
+                key.number == FieldNumber.MapEntry.key,
+                let entry = inner.next(from: { bytes[$0] }), entry.number == FieldNumber.MapEntry.value, inner.isAtEnd,
                 let name = Self.text(at: key.content, of: bytes),
                 let value = self.value(of: field, in: entry, of: bytes, depth: depth)
             else { return nil }

@@ -102,6 +102,6 @@ extension Manifest {
 }
 
 extension Message {
-    /// The metadata of an object, field 1 of every kind.
-    var objectMeta: MetaV1.ObjectMeta { self[1] }
+    /// The metadata of an object.
+    var objectMeta: MetaV1.ObjectMeta { ObjectMetadata.of(self) }
 }

@@ -13,7 +13,9 @@ struct Workload {
 
     /// The selector of its pods as the text of a label selector; nil where it has none.
     var podSelector: String? {
-        guard case .message(let spec) = self.object[2], let field = spec.schema.jsonField("selector") else {
+        guard let specField = self.object.schema.jsonField("spec"),
+            case .message(let spec) = self.object[specField.number], let field = spec.schema.jsonField("selector")
+        else {
             return nil
         }
         switch spec[field.number] {

@@ -15,10 +15,7 @@ package struct DisruptionController: Controller {
         [
             .objects(PolicyV1.PodDisruptionBudget.self),
             Watch(CoreV1.Pod.resource, indexes: [LabelIndex.pods]) { change, world in
-                let labels = [change.old, change.new].compactMap { object -> [String: String]? in
-                    let metadata: MetaV1.ObjectMeta? = object.map { $0[1] }
-                    return metadata?.labels
-                }
+                let labels = [change.old, change.new].compactMap { $0.map(ObjectMetadata.of)?.labels }
                 let budgets = world.list(PolicyV1.PodDisruptionBudget.self, namespace: change.metadata.namespace)
                 return budgets.filter { budget in labels.contains(where: budget.counts) }.map {
                     ObjectKey($0.metadata)

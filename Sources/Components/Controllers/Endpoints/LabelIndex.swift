@@ -6,7 +6,7 @@ internal import KubernetesClient
 enum LabelIndex {
     /// Indexes pods by each of their labels.
     static let pods = ObjectIndex("label") { message in
-        let metadata: MetaV1.ObjectMeta = message[1]
+        let metadata = ObjectMetadata.of(message)
         return Self.values(metadata.labels, in: metadata.namespace)
     }
 

@@ -69,7 +69,7 @@ package struct GarbageCollector: Controller {
     /// Returns the owners whose foreground deletion an object no longer blocks, although it still exists.
     private func released(by change: ObjectChange, _ world: borrowing World) -> [GarbageKey] {
         guard let old = change.old else { return [] }
-        let before: MetaV1.ObjectMeta = old[1]
+        let before = ObjectMetadata.of(old)
         let waiting = Set(change.metadata.ownerReferences.filter { $0.blockOwnerDeletion ?? false }.map(\.uid))
         var keys: [GarbageKey] = []
         for reference in before.ownerReferences where reference.blockOwnerDeletion ?? false {

@@ -9,7 +9,7 @@ struct OwnerGraph {
         var key: GarbageKey
         var object: Message
 
-        var metadata: MetaV1.ObjectMeta { self.object[1] }
+        var metadata: MetaV1.ObjectMeta { ObjectMetadata.of(self.object) }
     }
 
     /// The state of an owner that an object names.
@@ -32,7 +32,7 @@ struct OwnerGraph {
         var nodes: [Node] = []
         for resource in self.builtIn + world.customResources.map(\.resource) {
             for object in world[resource].objects(by: ObjectIndex.owner.name, uid) {
-                let metadata: MetaV1.ObjectMeta = object[1]
+                let metadata = ObjectMetadata.of(object)
                 nodes.append(Node(key: GarbageKey(resource, ObjectKey(metadata)), object: object))
             }
         }
@@ -43,7 +43,7 @@ struct OwnerGraph {
     func state(of reference: MetaV1.OwnerReference, namespace: String, _ world: borrowing World) -> Owner {
         guard let key = self.key(of: reference, namespace: namespace, world) else { return .unknown }
         guard let owner = world[key.resource][key.object] else { return .absent(key) }
-        let metadata: MetaV1.ObjectMeta = owner[1]
+        let metadata = ObjectMetadata.of(owner)
         guard metadata.uid == reference.uid else { return .absent(key) }
         return metadata.isDeleting && metadata.finalizers.contains(GarbageCollector.foreground) ? .waiting : .solid
     }
@@ -85,7 +85,7 @@ struct OwnerGraph {
         let store = world[resource]
         func uid(in namespace: String) -> String? {
             let owner = store[ObjectKey(namespace: namespace, name: reference.name)]
-            let metadata: MetaV1.ObjectMeta? = owner.map { $0[1] }
+            let metadata = owner.map(ObjectMetadata.of)
             return metadata?.uid
         }
         guard uid(in: namespace) != reference.uid else { return false }

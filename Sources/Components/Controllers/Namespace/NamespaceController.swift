@@ -79,7 +79,7 @@ package struct NamespaceController: Controller {
         var objects: [(GroupVersionResource, [MetaV1.ObjectMeta])] = []
         for resource in resources {
             let found = world[resource].objects(by: ObjectIndex.namespace.name, namespace)
-            if !found.isEmpty { objects.append((resource, found.map { $0[1] })) }
+            if !found.isEmpty { objects.append((resource, found.map(ObjectMetadata.of))) }
         }
         return objects
     }

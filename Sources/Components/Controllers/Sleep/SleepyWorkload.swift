@@ -24,7 +24,7 @@ struct SleepyWorkload {
 
     /// Returns nil for a workload that has neither annotation.
     init?(_ object: Message) {
-        let metadata: MetaV1.ObjectMeta = object[1]
+        let metadata = ObjectMetadata.of(object)
         let annotations = metadata.annotations
         guard annotations[Self.idleTimeAnnotation] ?? annotations[Self.replicasAnnotation] != nil, !metadata.isDeleting
         else { return nil }

@@ -97,7 +97,7 @@ struct CRIObserver: Sendable {
             annotations[KubernetesLabel.restartCount].flatMap { Int32($0) } ?? Int32(clamping: status.metadata.attempt)
         container.logPath = status.logPath
         container.recursiveReadOnlyPaths = status.mounts.filter(\.recursiveReadOnly).map(\.containerPath)
-        if status.user.underlying.has(1) {
+        if status.user.hasLinux {
             container.user = CoreV1.ContainerUser {
                 $0.linux = CoreV1.LinuxContainerUser {
                     $0.uid = status.user.linux.uid

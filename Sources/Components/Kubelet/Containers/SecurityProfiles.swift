@@ -145,12 +145,12 @@ enum SecurityProfiles {
         if let user = Self.user(of: container, in: pod) {
             return user == 0 ? "container's runAsUser breaks non-root policy \(suffix)" : nil
         }
-        if let image, image.underlying.has(5), image.uid.value != 0 {
+        if let image, image.hasUid, image.uid.value != 0 {
             guard !(0...Int64(Int32.max)).contains(image.uid.value) else { return nil }
             return "container has runAsNonRoot and image has an invalid user id (\(image.uid.value)). "
                 + "(Must be 1-(\(Int32.max))): must be between 0 and \(Int32.max), inclusive \(suffix)"
         }
-        guard let image, !image.underlying.has(5), !image.username.isEmpty else {
+        guard let image, !image.hasUid, !image.username.isEmpty else {
             return "container has runAsNonRoot and image will run as root \(suffix)"
         }
         let user = image.username

@@ -105,7 +105,7 @@ struct NodeStatusBuilder {
                 $0.supplementalGroupsPolicy = runtime.features.supplementalGroupsPolicy
             }
             // An old runtime says nothing about its features.
-            status.features = runtime.underlying.has(4) ? features : nil
+            status.features = runtime.hasFeatures ? features : nil
         }
         status.declaredFeatures = self.declaredFeatures
         status.images = self.imageList

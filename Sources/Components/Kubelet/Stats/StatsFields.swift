@@ -29,7 +29,7 @@ struct StatsFields {
 
     /// Returns the pressure stall information of a runtime's stats (KEP-4205); nil if they have none.
     static func psi(_ stats: CRI.PsiStats) -> JSONValue? {
-        guard stats.underlying.has(1) || stats.underlying.has(2) else { return nil }
+        guard stats.hasFull || stats.hasSome else { return nil }
         let times = [stats.full, stats.some].map {
             Self.times($0.total, short: $0.avg10, medium: $0.avg60, long: $0.avg300)
         }
@@ -51,7 +51,7 @@ struct StatsFields {
     func memory(_ usage: CRI.MemoryUsage) -> JSONValue {
         var fields: JSONObject = ["time": self.time]
         // `availableBytes` is omitted if there is no memory limit.
-        if usage.underlying.has(3) { fields["availableBytes"] = Self.number(usage.availableBytes.value) }
+        if usage.hasAvailableBytes { fields["availableBytes"] = Self.number(usage.availableBytes.value) }
         fields["usageBytes"] = Self.number(usage.usageBytes.value)
         fields["workingSetBytes"] = Self.number(usage.workingSetBytes.value)
         fields["rssBytes"] = Self.number(usage.rssBytes.value)

@@ -9,7 +9,7 @@ enum NetworkCapabilities {
         let ports = config.portMappings.filter { $0.hostPort > 0 }.map(Self.port)
         if !ports.isEmpty { result["portMappings"] = .array(ports) }
         result["bandwidth"] = try Self.bandwidth(config.annotations)
-        if config.underlying.has(4) {
+        if config.hasDnsConfig {
             let dns = config.dnsConfig
             let lists = ["servers": dns.servers, "searches": dns.searches, "options": dns.options]
             result["dns"] = .object(JSONObject(byKey: lists.mapValues { .array($0.map { .string($0) }) }))

@@ -5,7 +5,7 @@ extension IdentityMap {
     /// - Throws: if root is not mapped, or if the pod shares a namespace of the host, which it would not own.
     init?(_ options: CRI.NamespaceOption) throws {
         let wanted = options.usernsOptions
-        guard options.underlying.has(5), wanted.mode != .node else { return nil }
+        guard options.hasUsernsOptions, wanted.mode != .node else { return nil }
         self.init(wanted.uids, wanted.gids)
         guard wanted.mode == .pod else {
             throw RuntimeError(.invalidArgument, "user namespace mode must be POD or NODE")

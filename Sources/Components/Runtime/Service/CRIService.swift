@@ -115,7 +115,7 @@ struct CRIService: Sendable {
         }
         router.register(Methods.listPodSandbox) { request, _ in
             let filter = request.filter
-            let state = filter.underlying.has(2) ? filter.state.state : nil
+            let state = filter.hasState ? filter.state.state : nil
             let records = engine.records.sandboxes.all(with: filter.labelSelector).filter { record in
                 record.isComplete && record.id.hasPrefix(filter.id) && state ?? record.state == record.state
             }
@@ -151,7 +151,7 @@ struct CRIService: Sendable {
         }
         router.register(Methods.listContainers) { request, _ in
             let filter = request.filter
-            let state = filter.underlying.has(2) ? filter.state.state : nil
+            let state = filter.hasState ? filter.state.state : nil
             let records = engine.records.containers.all(with: filter.labelSelector).filter { record in
                 record.state != .creating && record.id.hasPrefix(filter.id)
                     && record.sandboxID.hasPrefix(filter.podSandboxId)

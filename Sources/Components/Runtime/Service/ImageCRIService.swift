@@ -59,7 +59,7 @@ struct ImageCRIService: Sendable {
         let image = try await self.engine.images.pull(
             name,
             from: RegistryHosts(directory: context.configuration.registryConfigPath),
-            credentials: request.underlying.has(2) ? RegistryCredentials(request.auth) : nil,
+            credentials: request.hasAuth ? RegistryCredentials(request.auth) : nil,
             peers: peers,
             logger: context.logger
         )

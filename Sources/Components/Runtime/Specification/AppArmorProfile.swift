@@ -15,7 +15,7 @@ enum AppArmorProfile {
 
     /// Returns the requested profile's name: the default profile if none is specified, and nil for unconfined.
     private static func wanted(_ security: CRI.LinuxContainerSecurityContext) -> String? {
-        if security.underlying.has(16) {
+        if security.hasApparmor {
             return switch security.apparmor.profileType {
             case .localhost: self.plain(security.apparmor.localhostRef)
             case .runtimeDefault: AppArmorDefault.name

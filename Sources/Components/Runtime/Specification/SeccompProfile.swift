@@ -10,7 +10,7 @@ enum SeccompProfile {
     ) throws -> JSONValue? {
         if security.privileged { return nil }
         // If the `seccomp` field is not set, the deprecated profile path applies.
-        guard security.underlying.has(15) else { return try self.named(security.seccompProfilePath, capabilities) }
+        guard security.hasSeccomp else { return try self.named(security.seccompProfilePath, capabilities) }
         switch security.seccomp.profileType {
         case .runtimeDefault: return self.usual(capabilities: capabilities)
         case .localhost: return try self.file(security.seccomp.localhostRef)

@@ -18,11 +18,11 @@ struct UserResolver {
 
     /// Resolves the user. CRI's user (an ID or a name) overrides the image's (`user[:group]`); the default is root.
     func resolve(_ context: CRI.LinuxContainerSecurityContext, imageUser: String) throws -> ProcessUser {
-        guard context.underlying.has(5) || !context.runAsUsername.isEmpty || !context.underlying.has(12) else {
+        guard context.hasRunAsUser || !context.runAsUsername.isEmpty || !context.hasRunAsGroup else {
             throw RuntimeError(.invalidArgument, "run_as_group is set without run_as_user or run_as_username")
         }
         var wanted = ImageUser(imageUser)
-        if context.underlying.has(5) {
+        if context.hasRunAsUser {
             wanted.user = .number(context.runAsUser.value)
             wanted.group = nil
         } else if !context.runAsUsername.isEmpty {
@@ -31,7 +31,7 @@ struct UserResolver {
         }
         let account = try self.account(wanted.user)
         var group = account.group
-        if context.underlying.has(12) {
+        if context.hasRunAsGroup {
             group = UInt32(truncatingIfNeeded: context.runAsGroup.value)
         } else if let wantedGroup = wanted.group {
             group = try self.groupNumber(wantedGroup)

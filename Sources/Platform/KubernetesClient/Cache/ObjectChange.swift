@@ -30,6 +30,6 @@ package struct ObjectChange: Hashable, Sendable {
     /// The metadata of `latest`.
     package var metadata: MetaV1.ObjectMeta {
         guard let latest = self.latest else { return MetaV1.ObjectMeta() }
-        return latest[1]
+        return ObjectMetadata.of(latest)
     }
 }

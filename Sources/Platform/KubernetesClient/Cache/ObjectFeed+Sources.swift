@@ -80,7 +80,9 @@ extension ObjectFeed {
     }
 
     private static func version(of object: Message) -> String {
-        guard case .message(let metadata) = object[1], case .string(let version) = metadata[6] else { return "" }
+        guard case .message(let metadata) = object[ObjectMetadata.field],
+            case .string(let version) = metadata[FieldNumber.ObjectMeta.resourceVersion]
+        else { return "" }
         return version
     }
 }

@@ -26,19 +26,19 @@ public struct ObjectIndex: Sendable {
 
     /// Indexes objects by namespace.
     package static let namespace = ObjectIndex("namespace") { message in
-        let metadata: MetaV1.ObjectMeta = message[1]
+        let metadata = ObjectMetadata.of(message)
         return [metadata.namespace]
     }
 
     /// Indexes objects by the UID of each owner.
     public static let owner = ObjectIndex("owner") { message in
-        let metadata: MetaV1.ObjectMeta = message[1]
+        let metadata = ObjectMetadata.of(message)
         return metadata.ownerReferences.map(\.uid)
     }
 
     /// Indexes objects by their own UID.
     public static let uid = ObjectIndex("uid") { message in
-        let metadata: MetaV1.ObjectMeta = message[1]
+        let metadata = ObjectMetadata.of(message)
         return [metadata.uid]
     }
 

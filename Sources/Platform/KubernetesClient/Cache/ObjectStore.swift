@@ -128,7 +128,7 @@ package struct ObjectStore: Sendable {
     /// Removes an object that this process deleted, before the watch reports it. The UID must match, because another
     /// object may have the name by now.
     package mutating func removeDeleted(_ key: ObjectKey, uid: String) -> ObjectChange? {
-        let metadata: MetaV1.ObjectMeta? = self[key].map { $0[1] }
+        let metadata = self[key].map(ObjectMetadata.of)
         guard metadata?.uid == uid, let change = self.remove(key) else { return nil }
         if let version = change.before.flatMap(Self.version) { self.tombstones.insert(key, at: version) }
         return change
@@ -159,7 +159,9 @@ package struct ObjectStore: Sendable {
     package mutating func forgetOldDeletions() { self.tombstones.beginGeneration() }
 
     private static func version(of object: CachedObject) -> ResourceVersion? {
-        guard case .message(let metadata) = object.message[1], case .string(let text) = metadata[6] else { return nil }
+        guard case .message(let metadata) = object.message[ObjectMetadata.field],
+            case .string(let text) = metadata[FieldNumber.ObjectMeta.resourceVersion]
+        else { return nil }
         return ResourceVersion(text)
     }
 

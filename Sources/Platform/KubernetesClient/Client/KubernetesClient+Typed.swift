@@ -282,9 +282,9 @@ extension KubernetesClient {
 }
 
 extension TypedMessage {
-    /// The object's metadata: field 1 of every kind that is an object.
+    /// The metadata, for the kinds that are objects.
     package var objectMeta: MetaV1.ObjectMeta {
-        get { self.underlying[1] }
-        set { self.underlying[1] = newValue }
+        get { self.underlying[ObjectMetadata.field] }
+        set { self.underlying[ObjectMetadata.field] = newValue }
     }
 }

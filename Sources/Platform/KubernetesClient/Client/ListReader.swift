@@ -57,10 +57,11 @@ struct ListReader {
             if start == self.buffer.readableBytes { return false }
             throw Self.malformed("a number is too long")
         }
+        let number = Int(tag >> 3)
         guard tag & 7 == 2, length <= (self.remainingBytes ?? ResponseReader.bodyBytesMax) - start else {
-            throw Self.malformed("field \(tag >> 3) has a wrong type or length")
+            throw Self.malformed("field \(number) has a wrong type or length")
         }
-        if self.remainingBytes == nil, tag >> 3 == 2 {
+        if self.remainingBytes == nil, number == FieldNumber.Unknown.raw {
             self.buffer.moveReaderIndex(forwardBy: start)
             self.remainingBytes = Int(length)
             return true
@@ -70,11 +71,11 @@ struct ListReader {
         }
         self.buffer.moveReaderIndex(forwardBy: start + bytes.count)
         self.remainingBytes? -= start + bytes.count
-        switch (tag >> 3, self.itemSchema) {
-        case (1, _) where self.remainingBytes == nil:
+        switch (number, self.itemSchema) {
+        case (FieldNumber.Unknown.typeMeta, _) where self.remainingBytes == nil:
             self.itemSchema = try Self.itemSchema(of: APIRuntime.TypeMeta(protobuf: bytes))
-        case (1, _): self.metadata = try MetaV1.ListMeta(protobuf: bytes)
-        case (2, let schema?): self.items.append(self.transform(try self.item(bytes, of: schema)))
+        case (FieldNumber.List.metadata, _): self.metadata = try MetaV1.ListMeta(protobuf: bytes)
+        case (FieldNumber.List.items, let schema?): self.items.append(self.transform(try self.item(bytes, of: schema)))
         default: break
         }
         return true
@@ -92,7 +93,7 @@ struct ListReader {
     private static func itemSchema(of type: APIRuntime.TypeMeta) throws -> MessageSchema {
         let kind = GroupVersionKind(apiVersion: type.apiVersion, kind: type.kind)
         guard let list = ResourceRegistry.schema(of: kind), list.metadata == "list",
-            let item = list.field(number: 2)?.message
+            let item = list.field(number: FieldNumber.List.items)?.message
         else { throw Self.malformed("\(kind) is not a known list kind") }
         return item
     }

@@ -46,7 +46,7 @@ package struct WatchFrameReader {
         case "MODIFIED": return .modified(object)
         case "DELETED": return .deleted(object)
         case "BOOKMARK":
-            let metadata: MetaV1.ObjectMeta = object[1]
+            let metadata = ObjectMetadata.of(object)
             return .bookmark(
                 resourceVersion: metadata.resourceVersion,
                 endsInitialEvents: metadata.annotations["k8s.io/initial-events-end"] == "true"

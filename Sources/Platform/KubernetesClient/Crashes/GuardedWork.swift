@@ -60,13 +60,13 @@ package struct GuardedWork: Sendable {
         var metadata = self.metadata
         metadata.resourceVersion = ""
         metadata.managedFields = []
-        object[1] = metadata.fieldValue
+        object[ObjectMetadata.field] = metadata.fieldValue
         if let status = object.schema.field(json: "status") { object[status.number] = nil }
         return object.protobuf()
     }
 
     private var metadata: MetaV1.ObjectMeta {
         guard let object = self.object else { return MetaV1.ObjectMeta() }
-        return object[1]
+        return ObjectMetadata.of(object)
     }
 }

@@ -11,7 +11,7 @@ extension CoreV1.ObjectReference {
 
     /// A reference to an object of any kind.
     package init(to object: Message, fieldPath: String = "") {
-        let metadata: MetaV1.ObjectMeta = object[1]
+        let metadata = ObjectMetadata.of(object)
         let kind = GroupVersionKind(
             group: object.schema.group ?? "",
             version: object.schema.version ?? "",

@@ -58,7 +58,7 @@ struct EtcdElectionService: Sendable {
         _ request: EtcdElection.ProclaimRequest,
         _ context: RPCContext
     ) async throws -> EtcdElection.ProclaimResponse {
-        let (queue, place) = try self.resume(request.underlying.has(1) ? request.leader : nil, context)
+        let (queue, place) = try self.resume(request.hasLeader ? request.leader : nil, context)
         let lease = request.leader.lease
         let revision = try await self.proclaim(request.value, at: place, lease: lease, in: queue)
         return EtcdElection.ProclaimResponse { $0.header = self.member.header(revision: revision) }
@@ -81,7 +81,7 @@ struct EtcdElectionService: Sendable {
         _ request: EtcdElection.ResignRequest,
         _ context: RPCContext
     ) async throws -> EtcdElection.ResignResponse {
-        let (queue, place) = try self.resume(request.underlying.has(1) ? request.leader : nil, context)
+        let (queue, place) = try self.resume(request.hasLeader ? request.leader : nil, context)
         let revision = try await queue.leave(place)
         return EtcdElection.ResignResponse { $0.header = self.member.header(revision: revision) }
     }

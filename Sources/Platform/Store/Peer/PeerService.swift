@@ -115,7 +115,7 @@ struct PeerService: Sendable {
             checksum.add(chunk.data)
             try file.write(chunk.data, at: offset)
             offset += chunk.data.count
-            if chunk.underlying.has(3) { expected = chunk.checksum }
+            if chunk.underlying.has(FieldNumber.SnapshotChunk.checksum) { expected = chunk.checksum }
         }
         // A state copy is never empty, so its checksum is never that of no bytes.
         guard let expected, expected == checksum.value else {

@@ -5,31 +5,27 @@ internal import Raft
 internal import Storage
 internal import Synchronization
 
-// The answers of etcdserverpb.KV, encoded by hand because each read and each write passes through here. The fields, in
-// the order of their numbers:
-//   RangeResponse        1 header  2 kvs  3 more  4 count
-//   PutResponse          1 header  2 prev_kv
-//   DeleteRangeResponse  1 header  2 deleted  3 prev_kvs
-//   TxnResponse          1 header  2 succeeded  3 responses (1 range  2 put  3 delete_range  4 txn)
+// The answers of etcdserverpb.KV, encoded by hand because each read and each write passes through here.
 
 extension OperationResult {
     /// Encodes the response to this operation with the given header.
     func encoded(header: [UInt8]) -> [UInt8] {
         var writer = EtcdFieldWriter(capacity: header.count + 64)
-        writer.write(1, message: header)
+        // The header has the same number in all four responses.
+        writer.write(FieldNumber.RangeResponse.header, message: header)
         switch self {
         case .range(let found):
-            for value in found.values { writer.write(2, message: value.encoded()) }
-            writer.write(3, found.more)
-            writer.write(4, found.count)
+            for value in found.values { writer.write(FieldNumber.RangeResponse.kvs, message: value.encoded()) }
+            writer.write(FieldNumber.RangeResponse.more, found.more)
+            writer.write(FieldNumber.RangeResponse.count, found.count)
         case .put(let previous, _):
-            if let previous { writer.write(2, message: previous.encoded()) }
+            if let previous { writer.write(FieldNumber.PutResponse.prevKv, message: previous.encoded()) }
         case .delete(let count, let previous, _):
-            writer.write(2, count)
-            for value in previous { writer.write(3, message: value.encoded()) }
+            writer.write(FieldNumber.DeleteRangeResponse.deleted, count)
+            for value in previous { writer.write(FieldNumber.DeleteRangeResponse.prevKvs, message: value.encoded()) }
         case .transaction(let succeeded, let results, _):
-            writer.write(2, succeeded)
-            for result in results { writer.write(3, message: result.encodedStep()) }
+            writer.write(FieldNumber.TxnResponse.succeeded, succeeded)
+            for result in results { writer.write(FieldNumber.TxnResponse.responses, message: result.encodedStep()) }
         }
         return writer.bytes
     }
@@ -37,14 +33,14 @@ extension OperationResult {
     /// Encodes the response of one operation in a transaction. Its header has only the revision.
     private func encodedStep() -> [UInt8] {
         var header = EtcdFieldWriter(capacity: 16)
-        header.write(3, self.revision)
+        header.write(FieldNumber.ResponseHeader.revision, self.revision)
         var writer = EtcdFieldWriter()
-        let number: UInt8 =
+        let number =
             switch self {
-            case .range: 1
-            case .put: 2
-            case .delete: 3
-            case .transaction: 4
+            case .range: FieldNumber.ResponseOp.responseRange
+            case .put: FieldNumber.ResponseOp.responsePut
+            case .delete: FieldNumber.ResponseOp.responseDeleteRange
+            case .transaction: FieldNumber.ResponseOp.responseTxn
             }
         writer.write(number, message: self.encoded(header: header.bytes))
         return writer.bytes
@@ -52,8 +48,7 @@ extension OperationResult {
 }
 
 extension EtcdWatchStream {
-    /// An encoded WatchResponse with events:
-    ///   1 header  2 watch_id  11 events (1 type  2 kv  3 prev_kv)
+    /// An encoded WatchResponse with events.
     static func encoded(
         _ events: [ChangeEvent],
         _ id: Int64,
@@ -62,39 +57,42 @@ extension EtcdWatchStream {
     ) -> [UInt8] {
         let size = events.reduce(header.count + 32) { $0 + $1.current.key.count + $1.current.value.count + 80 }
         var writer = EtcdFieldWriter(capacity: size)
-        writer.write(1, message: header)
-        writer.write(2, id)
+        writer.write(FieldNumber.WatchResponse.header, message: header)
+        writer.write(FieldNumber.WatchResponse.watchId, id)
         for event in events {
             let value = event.current.encoded()
             var message = EtcdFieldWriter(capacity: value.count + 16)
-            message.write(1, event.isDeletion)
-            message.write(2, message: value)
-            if withPrevious, let previous = event.previous { message.write(3, message: previous.encoded()) }
-            writer.write(11, message: message.bytes)
+            message.write(FieldNumber.Event.type, event.isDeletion)
+            message.write(FieldNumber.Event.kv, message: value)
+            if withPrevious, let previous = event.previous {
+                message.write(FieldNumber.Event.prevKv, message: previous.encoded())
+            }
+            writer.write(FieldNumber.WatchResponse.events, message: message.bytes)
         }
         return writer.bytes
     }
 }
 
 extension StoreMember {
-    /// The encoded header of an answer given at a revision:
-    ///   1 cluster_id  2 member_id  3 revision  4 raft_term
+    /// The encoded header of an answer given at a revision.
     func encodedHeader(revision: Int64) -> [UInt8] {
         var writer = EtcdFieldWriter(capacity: 48)
-        writer.write(1, self.clusterID)
-        writer.write(2, self.memberID)
-        writer.write(3, revision)
-        writer.write(4, self.status.term.rawValue)
+        writer.write(FieldNumber.ResponseHeader.clusterId, self.clusterID)
+        writer.write(FieldNumber.ResponseHeader.memberId, self.memberID)
+        writer.write(FieldNumber.ResponseHeader.revision, revision)
+        writer.write(FieldNumber.ResponseHeader.raftTerm, self.status.term.rawValue)
         return writer.bytes
     }
 
-    /// The framed answer to a keep-alive:
-    ///   1 header  2 ID  3 TTL
+    /// The framed answer to a keep-alive.
     func framedKeepAlive(_ id: Int64, _ timeToLive: Int64) -> ByteBuffer {
         var writer = EtcdFieldWriter(capacity: 96)
-        writer.write(1, message: self.encodedHeader(revision: self.hub.currentRevision))
-        writer.write(2, id)
-        writer.write(3, timeToLive)
+        writer.write(
+            FieldNumber.LeaseKeepAliveResponse.header,
+            message: self.encodedHeader(revision: self.hub.currentRevision)
+        )
+        writer.write(FieldNumber.LeaseKeepAliveResponse.id, id)
+        writer.write(FieldNumber.LeaseKeepAliveResponse.ttl, timeToLive)
         return Self.framed(writer.bytes)
     }
 
@@ -104,7 +102,7 @@ extension StoreMember {
         var frame = GRPCFrame(capacity: header.count + 2)
         // A header is never so long that its length takes more than a byte.
         frame.append(count: header.count + 2) { bytes in
-            bytes[0] = 1 << 3 | 2
+            bytes[0] = UInt8(FieldNumber.PutResponse.header << 3 | 2)
             bytes[1] = UInt8(header.count)
             UnsafeMutableRawBufferPointer(rebasing: bytes[2...]).copyBytes(from: header)
         }
@@ -136,10 +134,10 @@ extension StoreMember {
             try view.range(plain: query) { values.append($0) }
         }
         var head = EtcdFieldWriter()
-        head.write(1, message: self.encodedHeader(revision: view.currentRevision))
+        head.write(FieldNumber.RangeResponse.header, message: self.encodedHeader(revision: view.currentRevision))
         var tail = EtcdFieldWriter(capacity: 16)
-        tail.write(3, found.more)
-        tail.write(4, found.count)
+        tail.write(FieldNumber.RangeResponse.more, found.more)
+        tail.write(FieldNumber.RangeResponse.count, found.count)
         let count = values.encodedCount
         let messageBytes = head.bytes.count + count + tail.bytes.count
         if count > Self.wholeBytesMax {

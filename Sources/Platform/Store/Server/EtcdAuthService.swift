@@ -87,7 +87,7 @@ struct EtcdAuthService: Sendable {
             return Etcd.AuthRoleDeleteResponse { $0.header = self.member.header() }
         }
         router.register(Etcd.AuthService.roleGrantPermission) { request, context in
-            guard request.underlying.has(2) else { throw StoreError(AuthRefusal.permissionNotGiven) }
+            guard request.hasPerm else { throw StoreError(AuthRefusal.permissionNotGiven) }
             let permission = try AuthPermission(request.perm)
             try await self.change(.grantPermission(role: request.name, permission), context)
             return Etcd.AuthRoleGrantPermissionResponse { $0.header = self.member.header() }

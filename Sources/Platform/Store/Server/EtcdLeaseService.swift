@@ -49,8 +49,8 @@ struct EtcdLeaseService: Sendable {
     /// if the request needs the general decoder.
     private func quickKeepAlive(_ request: [UInt8]) throws -> ByteBuffer? {
         var cursor = ProtobufCursor(request.indices)
-        guard let field = cursor.next(in: request.span), field.tag == 0x08, field.isNatural, cursor.isAtEnd,
-            self.member.seesEverything
+        guard let field = cursor.next(in: request.span), field.number == FieldNumber.LeaseKeepAliveRequest.id,
+            field.isNatural, cursor.isAtEnd, self.member.seesEverything
         else { return nil }
         let id = Int64(field.value)
         guard let renewal = self.member.clocks.renew(id) else { return self.member.framedKeepAlive(id, 0) }

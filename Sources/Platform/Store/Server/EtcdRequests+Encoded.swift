@@ -23,14 +23,14 @@ extension RangeQuery {
         var isSerializable = false
         var cursor = ProtobufCursor(range)
         while let field = cursor.next(in: bytes.span) {
-            switch field.tag {
-            case 0x0A: key = Array(bytes[field.content])
-            case 0x12: rangeEnd = Array(bytes[field.content])
-            case 0x18 where field.isNatural: limit = Int64(field.value)
-            case 0x20 where field.isNatural: revision = Int64(field.value)
-            case 0x38 where field.isFlag: isSerializable = field.value == 1
-            case 0x40 where field.isFlag: keysOnly = field.value == 1
-            case 0x48 where field.isFlag: countOnly = field.value == 1
+            switch field.number {
+            case FieldNumber.RangeRequest.key where field.hasLength: key = Array(bytes[field.content])
+            case FieldNumber.RangeRequest.rangeEnd where field.hasLength: rangeEnd = Array(bytes[field.content])
+            case FieldNumber.RangeRequest.limit where field.isNatural: limit = Int64(field.value)
+            case FieldNumber.RangeRequest.revision where field.isNatural: revision = Int64(field.value)
+            case FieldNumber.RangeRequest.serializable where field.isFlag: isSerializable = field.value == 1
+            case FieldNumber.RangeRequest.keysOnly where field.isFlag: keysOnly = field.value == 1
+            case FieldNumber.RangeRequest.countOnly where field.isFlag: countOnly = field.value == 1
             default: return nil
             }
         }
@@ -55,11 +55,11 @@ extension PutOperation {
         self.init(key: [], value: [])
         var cursor = ProtobufCursor(range)
         while let field = cursor.next(in: bytes.span) {
-            switch field.tag {
-            case 0x0A: self.key = Array(bytes[field.content])
-            case 0x12: self.value = Array(bytes[field.content])
-            case 0x18 where field.isNatural: self.lease = Int64(field.value)
-            case 0x20 where field.isFlag: self.wantsPrevious = field.value == 1
+            switch field.number {
+            case FieldNumber.PutRequest.key where field.hasLength: self.key = Array(bytes[field.content])
+            case FieldNumber.PutRequest.value where field.hasLength: self.value = Array(bytes[field.content])
+            case FieldNumber.PutRequest.lease where field.isNatural: self.lease = Int64(field.value)
+            case FieldNumber.PutRequest.prevKv where field.isFlag: self.wantsPrevious = field.value == 1
             default: return nil
             }
         }
@@ -72,26 +72,27 @@ extension Comparison {
         var key: [UInt8] = []
         var relation: UInt64 = 0
         var target: UInt64 = 0
-        var operands: [UInt64: Int64] = [:]
+        var operands: [Int: Int64] = [:]
         var cursor = ProtobufCursor(range)
         while let field = cursor.next(in: bytes.span) {
-            switch field.tag {
-            case 0x08 where field.isNatural: relation = field.value
-            case 0x10 where field.isNatural: target = field.value
-            case 0x1A: key = Array(bytes[field.content])
-            case 0x20, 0x28, 0x30:
+            switch field.number {
+            case FieldNumber.Compare.result where field.isNatural: relation = field.value
+            case FieldNumber.Compare.target where field.isNatural: target = field.value
+            case FieldNumber.Compare.key where field.hasLength: key = Array(bytes[field.content])
+            case FieldNumber.Compare.version, FieldNumber.Compare.createRevision, FieldNumber.Compare.modRevision:
                 // The operands are a oneof, so leave a second one to the general decoder.
                 guard operands.isEmpty, field.isNatural else { return nil }
-                operands[field.tag] = Int64(field.value)
+                operands[field.number] = Int64(field.value)
             default: return nil
             }
         }
         guard cursor.isAtEnd, !key.isEmpty, let relation = Relation(rawValue: Int32(truncatingIfNeeded: relation))
         else { return nil }
         switch target {
-        case 0: self.init(KeyRange(key: key), relation, .version(operands[0x20] ?? 0))
-        case 1: self.init(KeyRange(key: key), relation, .createRevision(operands[0x28] ?? 0))
-        case 2: self.init(KeyRange(key: key), relation, .modRevision(operands[0x30] ?? 0))
+        case 0: self.init(KeyRange(key: key), relation, .version(operands[FieldNumber.Compare.version] ?? 0))
+        case 1:
+            self.init(KeyRange(key: key), relation, .createRevision(operands[FieldNumber.Compare.createRevision] ?? 0))
+        case 2: self.init(KeyRange(key: key), relation, .modRevision(operands[FieldNumber.Compare.modRevision] ?? 0))
         default: return nil
         }
     }
@@ -111,14 +112,14 @@ extension Transaction {
         self.init()
         var cursor = ProtobufCursor(range)
         while let field = cursor.next(in: bytes.span) {
-            switch field.tag {
-            case 0x0A:
+            switch field.number {
+            case FieldNumber.TxnRequest.compare where field.hasLength:
                 guard let comparison = Comparison(usual: bytes, in: field.content) else { return nil }
                 self.comparisons.append(comparison)
-            case 0x12:
+            case FieldNumber.TxnRequest.success where field.hasLength:
                 guard let step = Operation(usual: bytes, in: field.content) else { return nil }
                 self.success.append(step)
-            case 0x1A:
+            case FieldNumber.TxnRequest.failure where field.hasLength:
                 guard let step = Operation(usual: bytes, in: field.content) else { return nil }
                 self.failure.append(step)
             default: return nil
@@ -133,14 +134,14 @@ extension Operation {
     fileprivate init?(usual bytes: [UInt8], in range: Range<Int>) {
         var cursor = ProtobufCursor(range)
         guard let field = cursor.next(in: bytes.span), cursor.isAtEnd else { return nil }
-        switch field.tag {
-        case 0x0A:
+        switch field.number {
+        case FieldNumber.RequestOp.requestRange where field.hasLength:
             guard let query = RangeQuery(usual: bytes, in: field.content) else { return nil }
             self = .range(query)
-        case 0x12:
+        case FieldNumber.RequestOp.requestPut where field.hasLength:
             guard let put = PutOperation(usual: bytes, in: field.content) else { return nil }
             self = .put(put)
-        case 0x1A:
+        case FieldNumber.RequestOp.requestDeleteRange where field.hasLength:
             guard let delete = DeleteOperation(usual: bytes, in: field.content) else { return nil }
             self = .delete(delete)
         default: return nil
@@ -155,10 +156,10 @@ extension DeleteOperation {
         var wantsPrevious = false
         var cursor = ProtobufCursor(range)
         while let field = cursor.next(in: bytes.span) {
-            switch field.tag {
-            case 0x0A: key = Array(bytes[field.content])
-            case 0x12: rangeEnd = Array(bytes[field.content])
-            case 0x18 where field.isFlag: wantsPrevious = field.value == 1
+            switch field.number {
+            case FieldNumber.DeleteRangeRequest.key where field.hasLength: key = Array(bytes[field.content])
+            case FieldNumber.DeleteRangeRequest.rangeEnd where field.hasLength: rangeEnd = Array(bytes[field.content])
+            case FieldNumber.DeleteRangeRequest.prevKv where field.isFlag: wantsPrevious = field.value == 1
             default: return nil
             }
         }
@@ -169,8 +170,8 @@ extension DeleteOperation {
 
 extension ProtobufCursor.Field {
     /// True for a varint of nine bytes at most, which fits an `Int64` and is not negative.
-    var isNatural: Bool { self.content.count <= 9 }
+    var isNatural: Bool { self.isVarint && self.content.count <= 9 }
 
     /// True for a Boolean in its usual encoding.
-    fileprivate var isFlag: Bool { self.content.count == 1 && self.value <= 1 }
+    fileprivate var isFlag: Bool { self.isVarint && self.content.count == 1 && self.value <= 1 }
 }

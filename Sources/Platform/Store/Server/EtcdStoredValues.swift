@@ -2,7 +2,7 @@
 /// beforehand.
 struct EtcdStoredValues {
     /// The field tag that, with the length, precedes each value in a response.
-    private static let tag: UInt8 = 2 << 3 | 2
+    private static let tag = UInt8(FieldNumber.RangeResponse.kvs << 3 | 2)
 
     // SAFETY: a record that a view has shown stays where it is in the mapped file for as long as the view is open.
     private var values: [UnsafeRawBufferPointer] = []
@@ -27,7 +27,7 @@ struct EtcdStoredValues {
         return count
     }
 
-    /// Writes the next values, as field 2 of a message, which take exactly `count` bytes.
+    /// Writes the next values, as the `kvs` of a response, which take exactly `count` bytes.
     mutating func write(first count: Int, into target: UnsafeMutableRawBufferPointer) {
         precondition(count <= target.count, "there is room for what is written")
         var position = 0

@@ -1,5 +1,12 @@
-/// leasepb.Lease, which etcd's services do not show: 1 ID, 2 TTL, 3 RemainingTTL, all varints.
+/// leasepb.Lease, which etcd's services do not show, so that Protos/ does not declare it.
 struct EtcdLease: Hashable, Sendable {
+    /// The numbers of the fields, all of which are varints.
+    private enum Field {
+        static let id = 1
+        static let timeToLive = 2
+        static let remaining = 3
+    }
+
     var id: Int64
     /// The granted TTL in seconds.
     var timeToLive: Int64
@@ -18,10 +25,11 @@ struct EtcdLease: Hashable, Sendable {
         self.init(id: 0, timeToLive: 0)
         var cursor = ProtobufCursor(0..<bytes.count)
         while let field = cursor.next(in: bytes) {
-            switch field.tag {
-            case 0x08: self.id = Int64(bitPattern: field.value)
-            case 0x10: self.timeToLive = Int64(bitPattern: field.value)
-            case 0x18: self.remaining = Int64(bitPattern: field.value)
+            guard field.isVarint else { return nil }
+            switch field.number {
+            case Field.id: self.id = Int64(bitPattern: field.value)
+            case Field.timeToLive: self.timeToLive = Int64(bitPattern: field.value)
+            case Field.remaining: self.remaining = Int64(bitPattern: field.value)
             default: return nil
             }
         }
@@ -29,12 +37,10 @@ struct EtcdLease: Hashable, Sendable {
     }
 
     func encoded() -> [UInt8] {
-        var bytes: [UInt8] = []
-        let fields = [(UInt8(0x08), self.id), (0x10, self.timeToLive), (0x18, self.remaining)]
-        for (tag, number) in fields where number != 0 {
-            bytes.append(tag)
-            bytes.appendVarint(UInt64(bitPattern: number))
-        }
-        return bytes
+        var writer = EtcdFieldWriter()
+        writer.write(Field.id, self.id)
+        writer.write(Field.timeToLive, self.timeToLive)
+        writer.write(Field.remaining, self.remaining)
+        return writer.bytes
     }
 }

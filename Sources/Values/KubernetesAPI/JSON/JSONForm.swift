@@ -1,4 +1,6 @@
 /// The JSON representations of messages that are not encoded as an object of their fields.
+///
+/// Messages of one form have the same field numbers. So have the two forms of a time, and the two with an array.
 package enum JSONForm: String, Sendable {
     case strings = "array-of-string"
     case emptyObject = "empty-object"
@@ -29,7 +31,7 @@ package enum JSONForm: String, Sendable {
     /// The number of the field that holds the raw JSON.
     static func rawField(of schema: MessageSchema) -> Int {
         for field in schema.fields where field.kind == .bytes { return field.number }
-        return 1
+        return FieldNumber.RawExtension.raw
     }
 }
 

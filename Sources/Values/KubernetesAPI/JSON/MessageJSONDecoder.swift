@@ -172,8 +172,8 @@ package struct MessageJSONDecoder {
         var message = Message(schema)
         switch form {
         case .strings:
-            guard let field = schema.field(number: 1) else { break }
-            message[1] = try self.field(value, field, owner: owner)
+            guard let field = schema.field(number: FieldNumber.Verbs.items) else { break }
+            message[field.number] = try self.field(value, field, owner: owner)
         case .emptyObject, .notInJSON:
             guard case .object = value else { throw self.mismatch(value, type: Self.goName(schema), owner: owner) }
         case .rawValue: message[JSONForm.rawField(of: schema)] = .bytes(value.encoded)
@@ -181,33 +181,35 @@ package struct MessageJSONDecoder {
             guard case .object = value else { throw self.mismatch(value, type: Self.goName(schema), owner: owner) }
             message[JSONForm.rawField(of: schema)] = .bytes(value.encoded)
         case .objectOrArray, .objectOrStrings:
-            let number = if case .array = value { 2 } else { 1 }
+            typealias Field = FieldNumber.JSONSchemaPropsOrArray
+            let number = if case .array = value { Field.jSONSchemas } else { Field.schema }
             guard let field = schema.field(number: number) else { break }
             message[number] = try self.field(value, field, owner: owner) ?? .list([])
         case .objectOrBool:
+            typealias Field = FieldNumber.JSONSchemaPropsOrBool
             if case .bool(let allows) = value {
-                if allows { message[1] = .bool(true) }
-            } else if let field = schema.field(number: 2) {
-                message[1] = .bool(true)
-                message[2] = try self.field(value, field, owner: owner)
+                if allows { message[Field.allows] = .bool(true) }
+            } else if let field = schema.field(number: Field.schema) {
+                message[Field.allows] = .bool(true)
+                message[Field.schema] = try self.field(value, field, owner: owner)
             }
-        case .quantity: message[1] = .string(try self.quantity(value, owner))
+        case .quantity: message[FieldNumber.Quantity.string] = .string(try self.quantity(value, owner))
         case .duration:
             guard let text = value.string else { throw self.mismatch(value, type: "string", owner: owner) }
             guard let nanoseconds = DurationText.decode(text) else {
                 throw JSONError(code: .type, message: "time: invalid duration \(JSONValue.string(text).text)")
             }
-            if nanoseconds != 0 { message[1] = .int(nanoseconds) }
+            if nanoseconds != 0 { message[FieldNumber.Duration.duration] = .int(nanoseconds) }
         case .time, .microTime: try self.time(value, form, into: &message)
         case .intOrString:
             switch value {
             case .integer(let integer):
                 guard Int32(exactly: integer) != nil else { throw self.mismatch(value, type: "int32", owner: owner) }
-                message[1] = nil
-                message[2] = integer == 0 ? nil : .int(integer)
+                message[FieldNumber.IntOrString.type] = nil
+                message[FieldNumber.IntOrString.intVal] = integer == 0 ? nil : .int(integer)
             case .string(let text):
-                message[1] = .int(1)
-                if !text.isEmpty { message[3] = .string(text) }
+                message[FieldNumber.IntOrString.type] = .int(1)
+                if !text.isEmpty { message[FieldNumber.IntOrString.strVal] = .string(text) }
             default: throw self.mismatch(value, type: "int32", owner: owner)
             }
         case .unstructured: try self.unstructured(value, into: &message)
@@ -229,17 +231,17 @@ package struct MessageJSONDecoder {
                 guard let text = member.value.string else {
                     throw self.mismatch(member.value, type: "string", owner: message.schema)
                 }
-                message[member.key == "kind" ? 4 : 3] = .string(text)
+                message[member.key == "kind" ? FieldNumber.Object.kind : FieldNumber.Object.apiVersion] = .string(text)
             case "metadata":
                 guard !member.value.isNull else { continue }
                 self.path.append(.field("metadata"))
                 let metadata = try self.message(member.value, MetaV1.ObjectMeta.schema, owner: message.schema)
-                message[1] = .message(metadata)
+                message[FieldNumber.Object.metadata] = .message(metadata)
                 self.path.removeLast()
             default: members[member.key] = .bytes(member.value.encodedByName)
             }
         }
-        if !members.isEmpty { message[2] = .map(members) }
+        if !members.isEmpty { message[FieldNumber.Object.members] = .map(members) }
     }
 
     private func quantity(_ value: JSONValue, _ owner: MessageSchema) throws(JSONError) -> String {
@@ -283,8 +285,10 @@ package struct MessageJSONDecoder {
             if decimals > 6 { throw unparsable(String(rest.dropFirst(".000000".count)), as: "Z07:00") }
         }
         // A time is present even at the epoch, so its seconds are kept when zero.
-        message[1] = .int(time.seconds)
-        if form == .microTime, time.nanoseconds / 1000 != 0 { message[2] = .int(Int64(time.nanoseconds / 1000 * 1000)) }
+        message[FieldNumber.Time.seconds] = .int(time.seconds)
+        if form == .microTime, time.nanoseconds / 1000 != 0 {
+            message[FieldNumber.Time.nanos] = .int(Int64(time.nanoseconds / 1000 * 1000))
+        }
     }
 
     // MARK: Words of Go's decoder

@@ -149,7 +149,8 @@ package struct MessageJSONEncoder {
     private mutating func form(_ form: JSONForm, _ message: Message) {
         switch form {
         case .strings:
-            if case .list = message[1] { self.field(message[1] ?? .list([])) } else { self.null() }
+            guard let items = message[FieldNumber.Verbs.items], case .list = items else { return self.null() }
+            self.field(items)
         case .emptyObject, .notInJSON: self.writer.raw("{}" as StaticString)
         case .rawValue, .rawObject:
             guard case .bytes(let raw) = message[JSONForm.rawField(of: message.schema)], !raw.isEmpty else {
@@ -159,22 +160,26 @@ package struct MessageJSONEncoder {
                 return self.writer.raw(raw)
             }
             self.writer.value(value, isSorted: true)
-        case .objectOrArray: self.either(message[2] ?? message[1])
-        case .objectOrStrings: self.either(message[2] ?? message[1])
-        case .objectOrBool: self.either(message[2] ?? message[1] ?? .bool(false))
+        case .objectOrArray, .objectOrStrings:
+            typealias Field = FieldNumber.JSONSchemaPropsOrArray
+            self.either(message[Field.jSONSchemas] ?? message[Field.schema])
+        case .objectOrBool:
+            typealias Field = FieldNumber.JSONSchemaPropsOrBool
+            self.either(message[Field.schema] ?? message[Field.allows] ?? .bool(false))
         case .quantity:
-            let text: String = message[1]
+            let text: String = message[FieldNumber.Quantity.string]
             self.writer.string(text.isEmpty ? "0" : text)
-        case .duration: self.writer.string(DurationText.encode(nanoseconds: message[1]))
+        case .duration: self.writer.string(DurationText.encode(nanoseconds: message[FieldNumber.Duration.duration]))
         case .time, .microTime:
             guard !message.isEmpty else { return self.null() }
-            let nanoseconds: Int32 = message[2]
+            let seconds: Int64 = message[FieldNumber.Time.seconds]
+            let nanoseconds: Int32 = message[FieldNumber.Time.nanos]
             let fraction: TimeText.Fraction = form == .microTime ? .microseconds : .omitted
-            let text = TimeText.encode(seconds: message[1], nanoseconds: nanoseconds, fraction: fraction)
+            let text = TimeText.encode(seconds: seconds, nanoseconds: nanoseconds, fraction: fraction)
             self.writer.string(text)
         case .intOrString:
-            let type: Int64 = message[1]
-            if type == 1 { self.writer.string(message[3]) } else { self.writer.raw(String(message[2] as Int32)) }
+            let value = IntStr.IntOrString(underlying: message)
+            if value.type == 1 { self.writer.string(value.strVal) } else { self.writer.raw(String(value.intVal)) }
         case .unstructured: self.unstructured(Unstructured.Object(underlying: message))
         case .unstructuredList:
             let list = Unstructured.ObjectList(underlying: message)

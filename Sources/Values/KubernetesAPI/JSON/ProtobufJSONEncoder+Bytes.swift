@@ -57,8 +57,8 @@ extension ProtobufJSONEncoder {
         while let field = cursor.next(in: self.input) {
             // Kubernetes has no maps of numbers.
             guard field.hasLength else { throw Unreadable() }
-            if field.number == 1 { entry.key = Span(field.content) }
-            if field.number == 2 { entry.value = Span(field.content) }
+            if field.number == FieldNumber.MapEntry.key { entry.key = Span(field.content) }
+            if field.number == FieldNumber.MapEntry.value { entry.value = Span(field.content) }
         }
         guard cursor.isAtEnd else { throw Unreadable() }
         return entry
@@ -77,7 +77,7 @@ extension ProtobufJSONEncoder {
         let schema = self.layout.schemas[place]
         switch self.layout.shapes[place].form {
         case .quantity:
-            let text = try self.last(1, of: chain)
+            let text = try self.last(FieldNumber.Quantity.string, of: chain)
             if let text, text.start < text.end { return try self.text(text) }
             return self.raw(#""0""#)
         case .rawValue, .rawObject:
@@ -109,8 +109,8 @@ extension ProtobufJSONEncoder {
         var cursor = span.cursor
         while let field = cursor.next(in: self.input) {
             guard field.isVarint else { throw Unreadable() }
-            if field.number == 1 { seconds = Int64(bitPattern: field.value) }
-            if field.number == 2 { nanoseconds = Int32(truncatingIfNeeded: field.value) }
+            if field.number == FieldNumber.Time.seconds { seconds = Int64(bitPattern: field.value) }
+            if field.number == FieldNumber.Time.nanos { nanoseconds = Int32(truncatingIfNeeded: field.value) }
         }
         guard cursor.isAtEnd else { throw Unreadable() }
         return seconds ?? (nanoseconds == 0 ? nil : 0)

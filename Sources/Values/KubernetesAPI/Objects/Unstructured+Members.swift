@@ -3,11 +3,14 @@ extension Unstructured.Object {
     /// equivalent names apart.
     package var encodedMembers: TextMap<[UInt8]> {
         get { self.memberTexts.mapValues { [UInt8]($0) ?? [] } }
-        set { self.underlying[2] = newValue.isEmpty ? nil : Value.map(newValue.mapValues { .bytes($0) }) }
+        set {
+            let members = newValue.isEmpty ? nil : Value.map(newValue.mapValues { .bytes($0) })
+            self.underlying[FieldNumber.Object.members] = members
+        }
     }
 
     var memberTexts: TextMap<Value> {
-        guard case .map(let members)? = self.underlying[2] as Value? else { return [:] }
+        guard case .map(let members)? = self.underlying[FieldNumber.Object.members] as Value? else { return [:] }
         return members
     }
 

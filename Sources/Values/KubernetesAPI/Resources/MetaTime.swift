@@ -3,7 +3,7 @@ extension MetaV1.Time {
     public init(_ instant: Instant) {
         self.init()
         // Set the field directly so that it is present even if it is zero: the epoch is a valid time.
-        self.underlying[1] = .int(instant.secondsSinceEpoch)
+        self.underlying[FieldNumber.Time.seconds] = .int(instant.secondsSinceEpoch)
     }
 
     /// The time as an `Instant`, clamped to the range of that type.
@@ -17,7 +17,7 @@ extension MetaV1.MicroTime {
     /// The moment, in whole microseconds as JSON shows it.
     public init(_ instant: Instant) {
         self.init()
-        self.underlying[1] = .int(instant.secondsSinceEpoch)
+        self.underlying[FieldNumber.Time.seconds] = .int(instant.secondsSinceEpoch)
         self.nanos = instant.nanosecondOfSecond / 1000 * 1000
     }
 

@@ -1,7 +1,7 @@
 /// The metadata of an object of any kind.
 package enum ObjectMetadata {
     /// The number of the field that holds the metadata, the same in every kind.
-    package static let field = 1
+    package static let field = FieldNumber.PartialObjectMetadata.metadata
 
     /// The object's metadata; empty where it has none.
     package static func of(_ object: Message) -> MetaV1.ObjectMeta {

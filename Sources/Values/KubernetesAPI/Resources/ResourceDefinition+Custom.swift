@@ -54,8 +54,8 @@ extension ResourceDefinition {
     package var emptyObject: Message {
         var message = Message(self.schema)
         guard self.customFields != nil else { return message }
-        message[3] = .string(self.apiVersion)
-        message[4] = .string(self.kind)
+        message[FieldNumber.Object.apiVersion] = .string(self.apiVersion)
+        message[FieldNumber.Object.kind] = .string(self.kind)
         return message
     }
 
@@ -64,8 +64,8 @@ extension ResourceDefinition {
         guard let schema = self.listSchema else { return nil }
         var message = Message(schema)
         guard self.customFields != nil else { return message }
-        message[3] = .string(self.apiVersion)
-        message[4] = .string(self.listKind)
+        message[FieldNumber.ObjectList.apiVersion] = .string(self.apiVersion)
+        message[FieldNumber.ObjectList.kind] = .string(self.listKind)
         return message
     }
 }

@@ -4,86 +4,101 @@ internal import Documents
 ///
 /// Only what clients look at is written: the kinds' definitions, and of operations their kind and their parameters.
 enum GnosticDocument {
+    private typealias Field = GnosticField
+
     /// Passes the document to `write`, in pieces.
     static func encode(_ whole: OpenAPIDocument, to write: ([UInt8]) -> Void) {
         let document = whole.outline
         var bytes: [UInt8] = []
-        bytes.appendText(1, document["swagger"]?.string)
+        bytes.appendText(Field.Document.swagger, document["swagger"]?.string)
         var info: [UInt8] = []
-        info.appendText(1, document["info"]?["title"]?.string)
-        info.appendText(2, document["info"]?["version"]?.string)
-        bytes.appendField(2, info)
+        info.appendText(Field.Info.title, document["info"]?["title"]?.string)
+        info.appendText(Field.Info.version, document["info"]?["version"]?.string)
+        bytes.appendField(Field.Document.info, info)
         var paths: [UInt8] = []
         for path in document["paths"]?.object ?? [:] {
-            paths.appendField(2, Self.named(path.key, Self.pathItem(path.value)))
+            paths.appendField(Field.Paths.path, Self.named(path.key, Self.pathItem(path.value)))
         }
-        bytes.appendField(8, paths)
+        bytes.appendField(Field.Document.paths, paths)
         write(bytes)
         // A reader merges all occurrences of a message field, so the total length of the definitions is not needed.
         for definition in document["definitions"]?.object ?? [:] {
             var definitions: [UInt8] = []
-            definitions.appendField(1, Self.named(definition.key, Self.schema(whole.value(of: definition))))
+            definitions.appendField(
+                Field.Wrapper.content,
+                Self.named(definition.key, Self.schema(whole.value(of: definition)))
+            )
             var piece: [UInt8] = []
-            piece.appendField(9, definitions)
+            piece.appendField(Field.Document.definitions, definitions)
             write(piece)
         }
     }
 
     private static func named(_ name: String, _ value: [UInt8]) -> [UInt8] {
         var bytes: [UInt8] = []
-        bytes.appendText(1, name)
-        bytes.appendField(2, value)
+        bytes.appendText(Field.Named.name, name)
+        bytes.appendField(Field.Named.value, value)
         return bytes
     }
 
     private static func schema(_ value: JSONValue) -> [UInt8] {
         var bytes: [UInt8] = []
-        bytes.appendText(1, value["$ref"]?.string)
-        bytes.appendText(2, value["format"]?.string)
-        bytes.appendText(4, value["description"]?.string)
-        if let standard = value["default"] { bytes.appendField(5, Self.any(standard)) }
-        for name in value["required"]?.array ?? [] { bytes.appendText(19, name.string) }
-        for option in value["enum"]?.array ?? [] { bytes.appendField(20, Self.any(option)) }
+        bytes.appendText(Field.Schema.reference, value["$ref"]?.string)
+        bytes.appendText(Field.Schema.format, value["format"]?.string)
+        bytes.appendText(Field.Schema.description, value["description"]?.string)
+        if let standard = value["default"] { bytes.appendField(Field.Schema.default, Self.any(standard)) }
+        for name in value["required"]?.array ?? [] { bytes.appendText(Field.Schema.required, name.string) }
+        for option in value["enum"]?.array ?? [] { bytes.appendField(Field.Schema.enum, Self.any(option)) }
         if let additional = value["additionalProperties"] {
             var item: [UInt8] = []
-            item.appendField(1, Self.schema(additional))
-            bytes.appendField(21, item)
+            item.appendField(Field.Wrapper.content, Self.schema(additional))
+            bytes.appendField(Field.Schema.additionalProperties, item)
         }
         if let type = value["type"]?.string {
             var item: [UInt8] = []
-            item.appendText(1, type)
-            bytes.appendField(22, item)
+            item.appendText(Field.Wrapper.content, type)
+            bytes.appendField(Field.Schema.type, item)
         }
         if let items = value["items"] {
             var item: [UInt8] = []
-            item.appendField(1, Self.schema(items))
-            bytes.appendField(23, item)
+            item.appendField(Field.Wrapper.content, Self.schema(items))
+            bytes.appendField(Field.Schema.items, item)
         }
         if let properties = value["properties"]?.object {
             var list: [UInt8] = []
-            for property in properties { list.appendField(1, Self.named(property.key, Self.schema(property.value))) }
-            bytes.appendField(25, list)
+            for property in properties {
+                list.appendField(Field.Wrapper.content, Self.named(property.key, Self.schema(property.value)))
+            }
+            bytes.appendField(Field.Schema.properties, list)
         }
-        Self.appendExtensions(of: value, to: &bytes, 31)
+        Self.appendExtensions(of: value, to: &bytes, Field.Schema.vendorExtension)
         return bytes
     }
 
     private static func pathItem(_ value: JSONValue) -> [UInt8] {
         var bytes: [UInt8] = []
-        for (number, method) in [(2, "get"), (3, "put"), (4, "post"), (5, "delete"), (8, "patch")] {
+        let methods: KeyValuePairs = [
+            "get": Field.PathItem.get, "put": Field.PathItem.put, "post": Field.PathItem.post,
+            "delete": Field.PathItem.delete, "patch": Field.PathItem.patch,
+        ]
+        for (method, number) in methods {
             if let operation = value[method] { bytes.appendField(number, Self.operation(operation)) }
         }
-        for parameter in value["parameters"]?.array ?? [] { bytes.appendField(9, Self.parameter(parameter)) }
+        for parameter in value["parameters"]?.array ?? [] {
+            bytes.appendField(Field.PathItem.parameters, Self.parameter(parameter))
+        }
         return bytes
     }
 
     private static func operation(_ value: JSONValue) -> [UInt8] {
         var bytes: [UInt8] = []
-        bytes.appendText(5, value["operationId"]?.string)
-        for type in value["consumes"]?.array ?? [] { bytes.appendText(7, type.string) }
-        for parameter in value["parameters"]?.array ?? [] { bytes.appendField(8, Self.parameter(parameter)) }
-        bytes.appendField(9, [])
-        Self.appendExtensions(of: value, to: &bytes, 13)
+        bytes.appendText(Field.Operation.operationID, value["operationId"]?.string)
+        for type in value["consumes"]?.array ?? [] { bytes.appendText(Field.Operation.consumes, type.string) }
+        for parameter in value["parameters"]?.array ?? [] {
+            bytes.appendField(Field.Operation.parameters, Self.parameter(parameter))
+        }
+        bytes.appendField(Field.Operation.responses, [])
+        Self.appendExtensions(of: value, to: &bytes, Field.Operation.vendorExtension)
         return bytes
     }
 
@@ -92,24 +107,22 @@ enum GnosticDocument {
         var content: [UInt8] = []
         var parameter: [UInt8] = []
         if place == "body" {
-            content.appendText(2, value["name"]?.string)
-            content.appendText(3, place)
-            content.appendFlag(4, true)
-            var schema: [UInt8] = []
-            schema.appendField(1, Self.schema(value["schema"] ?? [:]))
-            parameter.appendField(1, content)
+            content.appendText(Field.BodyParameter.name, value["name"]?.string)
+            content.appendText(Field.BodyParameter.place, place)
+            content.appendFlag(Field.BodyParameter.required, true)
+            parameter.appendField(Field.Parameter.body, content)
         } else {
-            content.appendFlag(1, value["required"]?.bool ?? false)
-            content.appendText(2, place)
-            content.appendText(4, value["name"]?.string)
-            // A query parameter has `allowEmptyValue` before its type, and a path parameter does not.
-            content.appendText(place == "path" ? 5 : 6, value["type"]?.string)
+            content.appendFlag(Field.ParameterSchema.required, value["required"]?.bool ?? false)
+            content.appendText(Field.ParameterSchema.place, place)
+            content.appendText(Field.ParameterSchema.name, value["name"]?.string)
+            let typeField = place == "path" ? Field.ParameterSchema.pathType : Field.ParameterSchema.queryType
+            content.appendText(typeField, value["type"]?.string)
             var simple: [UInt8] = []
-            simple.appendField(place == "path" ? 4 : 3, content)
-            parameter.appendField(2, simple)
+            simple.appendField(place == "path" ? Field.NonBodyParameter.path : Field.NonBodyParameter.query, content)
+            parameter.appendField(Field.Parameter.nonBody, simple)
         }
         var item: [UInt8] = []
-        item.appendField(1, parameter)
+        item.appendField(Field.Wrapper.content, parameter)
         return item
     }
 
@@ -122,7 +135,7 @@ enum GnosticDocument {
     /// Encodes an arbitrary value as YAML text, of which JSON is a subset.
     private static func any(_ value: JSONValue) -> [UInt8] {
         var bytes: [UInt8] = []
-        bytes.appendField(2, value.encoded)
+        bytes.appendField(Field.AnyValue.yaml, value.encoded)
         return bytes
     }
 }

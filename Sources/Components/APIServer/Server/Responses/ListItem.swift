@@ -1,7 +1,7 @@
 internal import NIOCore
 internal import Store
 
-/// One object's place in a list, in pieces that need no copy. In a protobuf list it is field 2.
+/// One object's place in a list, in pieces that need no copy.
 struct ListItem {
     /// The field's tag and length.
     let head: [UInt8]
@@ -36,7 +36,7 @@ struct ListItem {
     private static func head(count: Int) -> [UInt8] {
         var head: [UInt8] = []
         head.reserveCapacity(8)
-        head.append(2 << 3 | 2)
+        head.append(UInt8(FieldNumber.List.items << 3 | 2))
         head.appendVarint(UInt64(count))
         return head
     }

@@ -35,7 +35,7 @@ struct ListWriter: Sendable {
         if self.isYAML { return self.yamlFrame(metadata) }
         guard self.startsWithLength else { return self.textFrame(metadata) }
         var start: [UInt8] = []
-        start.appendField(1, metadata.protobuf())
+        start.appendField(FieldNumber.List.metadata, metadata.protobuf())
         let count = start.count + itemBytes
         let isPartial = self.representation.form != .object
         let partial = MetaV1.PartialObjectMetadataList.schema
@@ -66,14 +66,13 @@ struct ListWriter: Sendable {
     }
 
     private func emptyText(_ metadata: MetaV1.ListMeta) -> [UInt8] {
-        // Every list has its metadata as field 1.
         var list = Message(MetaV1.PartialObjectMetadataList.schema)
         switch self.representation.form {
         case .table(let include): return self.definition.table(include, now: self.now).json([], metadata: metadata)
         case .partialMetadata, .partialMetadataList: break
         case .object: list = self.definition.emptyList ?? list
         }
-        list[1] = .message(metadata.underlying)
+        list[FieldNumber.List.metadata] = .message(metadata.underlying)
         return MessageJSONEncoder.encode(list)
     }
 

@@ -20,10 +20,10 @@ enum WatchFrames {
             return buffer
         case .protobuf:
             var event: [UInt8] = []
-            event.appendField(1, Array(type.rawValue.utf8))
+            event.appendField(FieldNumber.WatchEvent.type, Array(type.rawValue.utf8))
             var extensionBytes: [UInt8] = []
-            extensionBytes.appendField(1, object)
-            event.appendField(2, extensionBytes)
+            extensionBytes.appendField(FieldNumber.RawExtension.raw, object)
+            event.appendField(FieldNumber.WatchEvent.object, extensionBytes)
             var buffer = ByteBuffer()
             buffer.reserveCapacity(event.count + Self.lengthBytes)
             buffer.writeInteger(UInt32(event.count))

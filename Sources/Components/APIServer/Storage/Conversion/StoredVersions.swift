@@ -67,15 +67,19 @@ enum StoredVersions {
 
     /// In `v1alpha3`, a value of `spec.devices[].basic.capacity` is a quantity, and not yet a message with one.
     private static func resourceSlice(_ schema: MessageSchema, _ raw: [UInt8]) throws -> Message {
-        try Self.beta(schema, Self.nesting(raw, at: [2, 6, 2, 2, 2]))
+        let path = [
+            FieldNumber.ResourceSlice.spec, FieldNumber.ResourceSliceSpec.devices, FieldNumber.Device.basic,
+            FieldNumber.BasicDevice.capacity, FieldNumber.MapEntry.value,
+        ]
+        return try Self.beta(schema, Self.nesting(raw, at: path[...]))
     }
 
-    /// Moves each message at the end of a path of field numbers into the first field of a new message. Malformed bytes
-    /// are kept, so that the decoder reports them.
+    /// Moves each message at the end of a path of field numbers into a `DeviceCapacity`. Malformed bytes are kept,
+    /// so that the decoder reports them.
     private static func nesting(_ message: [UInt8], at path: ArraySlice<Int>) -> [UInt8] {
         var result: [UInt8] = []
         guard let number = path.first else {
-            result.appendField(1, message)
+            result.appendField(FieldNumber.DeviceCapacity.value, message)
             return result
         }
         var cursor = ProtobufCursor(message.indices)

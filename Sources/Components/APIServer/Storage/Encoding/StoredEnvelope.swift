@@ -16,8 +16,8 @@ struct StoredEnvelope: Hashable {
         var cursor = ProtobufCursor(places.typeMeta)
         while let part = cursor.next(in: bytes.span) {
             let text = String(decoding: bytes[part.content], as: UTF8.self)
-            if part.number == 1 { self.apiVersion = text }
-            if part.number == 2 { self.kind = text }
+            if part.number == FieldNumber.TypeMeta.apiVersion { self.apiVersion = text }
+            if part.number == FieldNumber.TypeMeta.kind { self.kind = text }
         }
         guard cursor.isAtEnd else { return nil }
     }
@@ -30,8 +30,8 @@ struct StoredEnvelope: Hashable {
         var places = (typeMeta: start..<start, raw: bytes.count..<bytes.count)
         var cursor = ProtobufCursor(start..<bytes.count)
         while let field = cursor.next(in: bytes) {
-            if field.number == 1 { places.typeMeta = field.content }
-            if field.number == 2 { places.raw = field.content }
+            if field.number == FieldNumber.Unknown.typeMeta { places.typeMeta = field.content }
+            if field.number == FieldNumber.Unknown.raw { places.raw = field.content }
         }
         return cursor.isAtEnd ? places : nil
     }
@@ -58,11 +58,11 @@ struct StoredEnvelope: Hashable {
     /// The envelope header for an object of `count` bytes.
     static func head(count: Int, apiVersion: String, kind: String) -> [UInt8] {
         var typeMeta: [UInt8] = []
-        typeMeta.appendField(1, Array(apiVersion.utf8))
-        typeMeta.appendField(2, Array(kind.utf8))
+        typeMeta.appendField(FieldNumber.TypeMeta.apiVersion, Array(apiVersion.utf8))
+        typeMeta.appendField(FieldNumber.TypeMeta.kind, Array(kind.utf8))
         var bytes = ObjectEnvelope.prefix
-        bytes.appendField(1, typeMeta)
-        bytes.append(2 << 3 | 2)
+        bytes.appendField(FieldNumber.Unknown.typeMeta, typeMeta)
+        bytes.append(UInt8(FieldNumber.Unknown.raw << 3 | 2))
         bytes.appendVarint(UInt64(count))
         return bytes
     }
@@ -70,8 +70,8 @@ struct StoredEnvelope: Hashable {
     /// The envelope trailer: empty `contentEncoding` and `contentType`.
     static let tail: [UInt8] = {
         var bytes: [UInt8] = []
-        bytes.appendField(3, [])
-        bytes.appendField(4, [])
+        bytes.appendField(FieldNumber.Unknown.contentEncoding, [])
+        bytes.appendField(FieldNumber.Unknown.contentType, [])
         return bytes
     }()
 
@@ -80,9 +80,9 @@ struct StoredEnvelope: Hashable {
         // A revision has 19 digits at most: both lengths are one byte.
         var suffix = [UInt8](repeating: 0, count: Self.resourceVersionSuffixCount(revision))
         suffix[1] = UInt8(suffix.count - 2)
-        suffix[0] = 1 << 3 | 2
+        suffix[0] = UInt8(FieldNumber.PartialObjectMetadata.metadata << 3 | 2)
         suffix[3] = UInt8(suffix.count - 4)
-        suffix[2] = 6 << 3 | 2
+        suffix[2] = UInt8(FieldNumber.ObjectMeta.resourceVersion << 3 | 2)
         var rest = revision.magnitude
         for index in (4..<suffix.count).reversed() {
             suffix[index] = UInt8(ascii: "0") + UInt8(rest % 10)

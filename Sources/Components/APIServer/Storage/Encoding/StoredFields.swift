@@ -5,10 +5,6 @@ internal import KubernetesAPI
 /// Reads the fields that selectors test from a stored object without decoding the rest, so that the objects that a list
 /// filters out cost little.
 enum StoredFields {
-    private static let labels = MetaV1.ObjectMeta.schema.field(json: "labels")?.number
-    /// Every stored kind has its metadata as field 1.
-    private static let metadata = 1
-
     /// The metadata without a resource version; nil if the whole object must be decoded to tell.
     static func metadata(of value: [UInt8]) -> Message? {
         guard let raw = StoredEnvelope.places(in: value.span)?.raw else {
@@ -32,7 +28,7 @@ enum StoredFields {
         var object = ProtobufCursor(raw)
         var bytes = [UInt8]()
         while let field = object.next(in: value.span) {
-            if field.number == Self.metadata { bytes += value[field.content] }
+            if field.number == FieldNumber.PartialObjectMetadata.metadata { bytes += value[field.content] }
         }
         return object.isAtEnd ? bytes : nil
     }
@@ -43,10 +39,10 @@ enum StoredFields {
         var labels: [String: String] = [:]
         var object = ProtobufCursor(raw)
         while let field = object.next(in: value.span) {
-            guard field.number == Self.metadata else { continue }
+            guard field.number == FieldNumber.PartialObjectMetadata.metadata else { continue }
             var fields = ProtobufCursor(field.content)
             while let field = fields.next(in: value.span) {
-                guard field.number == Self.labels else { continue }
+                guard field.number == FieldNumber.ObjectMeta.labels else { continue }
                 guard let (key, text) = Self.entry(value, field.content) else { return nil }
                 labels[key] = text
             }
@@ -72,8 +68,8 @@ enum StoredFields {
         var entry = ProtobufCursor(range)
         while let part = entry.next(in: value.span) {
             guard let content = String(validating: value[part.content], as: UTF8.self) else { return nil }
-            if part.number == 1 { key = content }
-            if part.number == 2 { text = content }
+            if part.number == FieldNumber.MapEntry.key { key = content }
+            if part.number == FieldNumber.MapEntry.value { text = content }
         }
         return entry.isAtEnd ? (key, text) : nil
     }

@@ -1,11 +1,10 @@
 internal import KubernetesAPI
 
-/// All kinds with an object's metadata have it as field 1.
 extension Message {
     /// The metadata of an object.
     var objectMeta: MetaV1.ObjectMeta {
         get { ObjectMetadata.of(self) }
-        set { self[1] = newValue }
+        set { self[ObjectMetadata.field] = newValue }
     }
 
     /// A field by its JSON name.
