@@ -3510,14 +3510,14 @@ static const uint16_t o567[] = {0, 1, 2, 3};
 static const martlet_field f568[] = {  // martlet.store.VoteRequest
     {.number = 1, .type = PROTOBUF_C_TYPE_UINT64, .name = "last_index"},
     {.number = 2, .type = PROTOBUF_C_TYPE_UINT64, .name = "last_term"},
-    {.number = 3, .type = PROTOBUF_C_TYPE_BOOL, .name = "trial"},
+    {.number = 3, .type = PROTOBUF_C_TYPE_BOOL, .name = "pre_vote"},
     {.number = 4, .type = PROTOBUF_C_TYPE_BOOL, .name = "transfer"},
 };
 static const uint16_t o568[] = {0, 1, 2, 3};
 
 static const martlet_field f569[] = {  // martlet.store.VoteResponse
     {.number = 1, .type = PROTOBUF_C_TYPE_BOOL, .name = "granted"},
-    {.number = 2, .type = PROTOBUF_C_TYPE_BOOL, .name = "trial"},
+    {.number = 2, .type = PROTOBUF_C_TYPE_BOOL, .name = "pre_vote"},
 };
 static const uint16_t o569[] = {0, 1};
 

@@ -153,49 +153,49 @@ struct ApplyTests {
     @Test func requestsThatDoNotFitAreRefused() async throws {
         try await TestServer.run { server in
             let path = Self.maps + "/c"
-            func refusal(_ body: String) async throws -> String {
+            func rejection(_ body: String) async throws -> String {
                 let response = try await self.apply(server, path, body)
                 return "\(response.status) \(response["message"]?.string ?? "")"
             }
             let head = #"{"apiVersion":"v1","kind":"ConfigMap""#
             #expect(
-                try await refusal(#"{"apiVersion":"v1","kind":"Secret","metadata":{"name":"c"}}"#)
+                try await rejection(#"{"apiVersion":"v1","kind":"Secret","metadata":{"name":"c"}}"#)
                     == "400 invalid object type: /v1, Kind=Secret"
             )
-            #expect(try await refusal("") == "400 invalid object type: /, Kind=")
+            #expect(try await rejection("") == "400 invalid object type: /, Kind=")
             #expect(
-                try await refusal(#"\#(head),"metadata":{"name":"c","managedFields":[]}}"#)
+                try await rejection(#"\#(head),"metadata":{"name":"c","managedFields":[]}}"#)
                     == "400 metadata.managedFields must be nil"
             )
             #expect(
-                try await refusal(#"\#(head),"metadata":{"name":"other"}}"#)
+                try await rejection(#"\#(head),"metadata":{"name":"other"}}"#)
                     == "400 the name of the object (other) does not match the name on the URL (c)"
             )
             #expect(
-                try await refusal(head + "}")
+                try await rejection(head + "}")
                     == "400 the name of the object (c based on URL) was undeterminable: name must be provided"
             )
             #expect(
-                try await refusal(#"\#(head),"metadata":{"name":"c","namespace":"other"}}"#)
+                try await rejection(#"\#(head),"metadata":{"name":"c","namespace":"other"}}"#)
                     == "400 the namespace of the provided object does not match the namespace sent on the request"
             )
             #expect(
-                try await refusal(#"\#(head),"metadata":{"name":"c","uid":"u"}}"#)
+                try await rejection(#"\#(head),"metadata":{"name":"c","uid":"u"}}"#)
                     == #"409 Operation cannot be fulfilled on configmaps "c": uid mismatch: the provided object "#
                     + "specified uid u, and no existing object was found"
             )
             #expect(
-                try await refusal(#"\#(head),"metadata":{"name":"c"},"data":{"x":1},"nope":1}"#)
+                try await rejection(#"\#(head),"metadata":{"name":"c"},"data":{"x":1},"nope":1}"#)
                     == "500 failed to create typed patch object (/c; /v1, Kind=ConfigMap): errors:\n"
                     + "  .data.x: expected string, got &value.valueUnstructured{Value:1}\n"
                     + "  .nope: field not declared in schema"
             )
-            #expect(try await refusal("[]").hasPrefix("400 error decoding YAML: error unmarshaling JSON"))
+            #expect(try await rejection("[]").hasPrefix("400 error decoding YAML: error unmarshaling JSON"))
             #expect(
-                try await refusal("a: [").hasPrefix("400 error decoding YAML: error converting YAML to JSON: yaml:")
+                try await rejection("a: [").hasPrefix("400 error decoding YAML: error converting YAML to JSON: yaml:")
             )
             _ = try await self.apply(server, path, Self.map(#""data":{"x":"1"}"#))
-            let stale = try await refusal(
+            let stale = try await rejection(
                 #"\#(head),"metadata":{"name":"c","resourceVersion":"1"},"data":{"x":"1"}}"#
             )
             #expect(

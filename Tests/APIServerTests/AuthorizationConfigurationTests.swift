@@ -42,7 +42,7 @@ struct AuthorizationConfigurationTests {
         } _: { url in
             let kubeconfig = try Kubeconfig(
                 clusterName: "hook",
-                cluster: Kubeconfig.Cluster(server: url, certificateAuthorityPEM: authority.certificatePEM),
+                cluster: Kubeconfig.Cluster(server: url, caPEM: authority.certificatePEM),
                 userName: "server",
                 user: Kubeconfig.User(token: "t")
             ).yaml()

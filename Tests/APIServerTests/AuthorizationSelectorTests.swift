@@ -50,7 +50,7 @@ struct AuthorizationSelectorTests {
                 "apiVersion": "authorization.k8s.io/v1", "kind": "SubjectAccessReview", "status": ["allowed": true],
             ]
         } _: { url in
-            let cluster = Kubeconfig.Cluster(server: url, certificateAuthorityPEM: authority.certificatePEM)
+            let cluster = Kubeconfig.Cluster(server: url, caPEM: authority.certificatePEM)
             var webhook = AuthorizationWebhook(
                 kubeconfig: try Kubeconfig(
                     clusterName: "hook",

@@ -205,7 +205,7 @@ struct ConnectAdmissionTests {
     }
 
     @Test(.needs(TestTools.kubectl))
-    func kubectlTellsOfTheRefusal() async throws {
+    func kubectlTellsOfTheDenial() async throws {
         let authority = try CertificateAuthority(commonName: "hooks", now: SystemWallClock().now())
         try await WebhookServer.run(authority) { _, body in
             Self.review(body, [("allowed", false), ("status", ["message": "no shells", "code": 403])])
@@ -217,8 +217,8 @@ struct ConnectAdmissionTests {
                 try await eventually { try await server.send("POST", Self.exec + "?command=sh").status == 403 }
                 try await Kubectl.run(server) { kubectl in
                     let text = try await kubectl("exec p -- sh")
-                    let refusal = #"admission webhook "a.example.com" denied the request: no shells"#
-                    #expect(text.contains(refusal), "\(text)")
+                    let denial = #"admission webhook "a.example.com" denied the request: no shells"#
+                    #expect(text.contains(denial), "\(text)")
                 }
             }
         }

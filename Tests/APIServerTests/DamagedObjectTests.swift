@@ -16,9 +16,9 @@ import Testing
             let key = "/registry/configmaps/default/a"
             server.store.damaged.withLock { $0 = [Array(key.utf8)] }
             for path in [Self.maps, Self.maps + "/a"] {
-                let refusal = try await server.send("GET", path)
-                #expect(refusal.status == 500)
-                #expect(refusal["message"]?.string == "Internal error occurred: the value of \"\(key)\" is damaged")
+                let response = try await server.send("GET", path)
+                #expect(response.status == 500)
+                #expect(response["message"]?.string == "Internal error occurred: the value of \"\(key)\" is damaged")
             }
             #expect(try await server.send("DELETE", Self.maps + "/a").status == 200)
             #expect(try await server.send("GET", Self.maps + "/a").status == 404)

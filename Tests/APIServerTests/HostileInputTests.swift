@@ -163,14 +163,14 @@ struct HostileInputTests {
         try await TestServer.run { server in
             let secret = #"{"metadata":{"name":"s"},"stringData":{"k":"v"}}"#
             #expect(try await server.send("POST", "/api/v1/namespaces/default/secrets", secret).status == 201)
-            for (name, quoted, fault) in [
+            for (name, quoted, problem) in [
                 ("..", "..", "may not be '..'"), ("%2e%2e", "..", "may not be '..'"), (".", ".", "may not be '.'"),
                 ("a%25b", "a%b", "may not contain '%'"),
             ] {
                 for method in ["GET", "DELETE"] {
                     let answer = try await server.send(method, "\(self.configMaps)/\(name)")
                     #expect(answer.status == 400, "\(method) \(name)")
-                    #expect(answer["message"] == .string("Name parameter invalid: \"\(quoted)\": \(fault)"))
+                    #expect(answer["message"] == .string("Name parameter invalid: \"\(quoted)\": \(problem)"))
                 }
             }
             for path in [

@@ -35,10 +35,10 @@ final class MemoryStore: KeyValueStore {
     /// Keys whose values can not be read any more.
     let damaged = Mutex<Set<[UInt8]>>([])
     /// The reason why the store refuses all writes but deletions; nil while it takes them.
-    let obstacle = Mutex<String?>(nil)
+    let blocker = Mutex<String?>(nil)
     /// Whether only a refused write shows that reason, as with an external etcd.
-    let hidesObstacle = Mutex(false)
-    var writeObstacle: String? { self.hidesObstacle.withLock { $0 } ? nil : self.obstacle.withLock { $0 } }
+    let hidesBlocker = Mutex(false)
+    var writeBlocker: String? { self.hidesBlocker.withLock { $0 } ? nil : self.blocker.withLock { $0 } }
     /// As etcd's by default.
     private static let requestBytesMax = 3 << 19
 
@@ -95,7 +95,7 @@ final class MemoryStore: KeyValueStore {
         guard key.count + value.count <= Self.requestBytesMax else {
             throw StoreError(.requestTooLarge, "request is too large")
         }
-        if let obstacle = self.obstacle.withLock({ $0 }) { throw StoreError(.noSpace, obstacle) }
+        if let blocker = self.blocker.withLock({ $0 }) { throw StoreError(.noSpace, blocker) }
         try self.timingOut.withLock { name in
             guard key == Array((name ?? "").utf8) else { return }
             name = nil

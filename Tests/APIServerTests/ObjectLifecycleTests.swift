@@ -161,7 +161,7 @@ struct ObjectLifecycleTests {
         }
     }
 
-    /// What a list began with is gone: the refusal has a token that goes on with what is there now.
+    /// What a list began with is gone: the rejection has a token that goes on with what is there now.
     @Test func anOldTokenIsExchangedForANewOne() async throws {
         try await TestServer.run { server in
             for name in ["a", "b", "c"] {

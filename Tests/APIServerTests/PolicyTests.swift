@@ -50,7 +50,7 @@ struct PolicyTests {
     }
 
     /// The answer once a policy is in force, by a write that it refuses; names are told apart by a number.
-    private static func refusal(_ attempt: (String) async throws -> TestResponse) async throws -> TestResponse {
+    private static func denial(_ attempt: (String) async throws -> TestResponse) async throws -> TestResponse {
         for count in 0..<500 {
             let answer = try await attempt("try-\(count)")
             if answer.status >= 400 { return answer }
@@ -75,7 +75,7 @@ struct PolicyTests {
             try await Self.install(server, policy, Self.binding("demo"))
             let start = "is forbidden: ValidatingAdmissionPolicy 'demo' with binding 'demo-all' denied request:"
             let many = #"{"a":"1","b":"2","good":"yes"}"#
-            let refused = try await Self.refusal { try await Self.create(server, $0, many) }
+            let refused = try await Self.denial { try await Self.create(server, $0, many) }
             #expect(refused.status == 422)
             #expect(refused["reason"] == "Invalid")
             #expect(refused["message"]?.string?.hasSuffix("\" \(start) has 3 entries") == true, "\(refused.text)")
@@ -123,7 +123,7 @@ struct PolicyTests {
             #expect(answer.headers.all("warning") == [#"299 - "\#(shown)""#])
             #expect(answer.status == 201)
             // A value is refused by the policy that ignores what it cannot tell, too.
-            let refused = try await Self.refusal { try await Self.create(server, $0, #"{"a":"c"}"#) }
+            let refused = try await Self.denial { try await Self.create(server, $0, #"{"a":"c"}"#) }
             #expect(refused["message"]?.string?.hasSuffix("failed expression: object.data.a == 'b'") == true)
         }
     }
@@ -140,7 +140,7 @@ struct PolicyTests {
             let byName =
                 #""validationActions":["Deny"],"paramRef":{"name":"param-low","parameterNotFoundAction":"Deny"}"#
             try await Self.install(server, Self.policy("limit", spec), Self.binding("limit", byName))
-            let refused = try await Self.refusal { try await Self.create(server, $0, #"{"n":"4"}"#) }
+            let refused = try await Self.denial { try await Self.create(server, $0, #"{"n":"4"}"#) }
             #expect(refused["message"]?.string?.hasSuffix("denied request: at most 3") == true)
             #expect(try await Self.create(server, "b", #"{"n":"3"}"#).status == 201)
             #expect(try await Self.create(server, "param-high", #"{"max":"9"}"#, labels: #"{"p":"q"}"#).status == 201)
@@ -183,7 +183,7 @@ struct PolicyTests {
             """
         try await TestServer.run { server in
             try await Self.install(server, Self.policy("m", spec, rules: rules), Self.binding("m"))
-            let refused = try await Self.refusal { try await Self.create(server, "bad-" + $0) }
+            let refused = try await Self.denial { try await Self.create(server, "bad-" + $0) }
             #expect(refused["message"]?.string?.hasSuffix("denied request: bad name") == true, "\(refused.text)")
             #expect(try await Self.create(server, "good", #"{"secret":"1"}"#).status == 201)
             #expect(try await Self.create(server, "free").status == 201)
@@ -222,7 +222,7 @@ struct PolicyTests {
 
     @Test func policiesAreChecked() async throws {
         try await TestServer.run { server in
-            func complaints(_ spec: String) async throws -> [String] {
+            func validationErrors(_ spec: String) async throws -> [String] {
                 let path = "\(Self.group)/validatingadmissionpolicies"
                 let answer = try await server.send("POST", path, Self.policy("p", spec))
                 #expect(answer.status == 422, "\(answer.text)")
@@ -231,12 +231,12 @@ struct PolicyTests {
                 } ?? []
             }
             #expect(
-                try await complaints(#""validations":[{"expression":"objekt.a == 1"}]"#) == [
+                try await validationErrors(#""validations":[{"expression":"objekt.a == 1"}]"#) == [
                     "spec.validations[0].expression Invalid value: \"objekt.a == 1\": compilation failed: ERROR: "
                         + "<input>:1:1: undeclared reference to 'objekt' (in container '')\n | objekt.a == 1\n | ^"
                 ]
             )
-            let many = try await complaints(
+            let many = try await validationErrors(
                 """
                 "variables":[{"name":"1x","expression":"true"},{"name":"v","expression":"request.nope"}],
                 "validations":[{"expression":"1"},{"expression":"params.x"},{"expression":"variables.w == 1",

@@ -78,14 +78,14 @@ struct ServerHealthTests {
     @Test func aServerWhoseStoreOnlyReadsLivesAndIsNotReady() async throws {
         try await TestServer.run { server in
             try await eventually { try await server.send("GET", "/readyz").text == "ok" }
-            server.store.obstacle.withLock { $0 = "the disk is full" }
+            server.store.blocker.withLock { $0 = "the disk is full" }
             let ready = try await server.send("GET", "/readyz")
             #expect(ready.status == 500)
             #expect(ready.text.contains("[+]etcd ok\n[-]etcd-readiness failed: reason withheld\n"))
             let reason = try await server.send("GET", "/readyz/etcd-readiness").text
             #expect(reason == "internal server error: etcd failed: the disk is full\n")
             #expect(try await server.send("GET", "/livez").text == "ok")
-            server.store.obstacle.withLock { $0 = nil }
+            server.store.blocker.withLock { $0 = nil }
             #expect(try await server.send("GET", "/readyz").text == "ok")
         }
     }
@@ -95,14 +95,14 @@ struct ServerHealthTests {
         try await TestServer.run { first in
             _ = try await first.send("POST", path, #"{"metadata":{"name":"junk"}}"#)
             let store = first.store.copy()
-            store.obstacle.withLock { $0 = "database space exceeded" }
+            store.blocker.withLock { $0 = "database space exceeded" }
             // This server has another address, which it cannot write to the Service `kubernetes`.
             try await TestServer.run(store: store) {
                 $0.advertiseAddress = "192.0.2.7"
                 $0.ownObjectsInterval = .milliseconds(50)
             } _: { server in
                 #expect(try await server.send("DELETE", "\(path)/junk").status == 200)
-                store.obstacle.withLock { $0 = nil }
+                store.blocker.withLock { $0 = nil }
                 try await eventually {
                     let endpoints = try await server.send("GET", "/api/v1/namespaces/default/endpoints/kubernetes")
                     return endpoints.text.contains("192.0.2.7")

@@ -109,7 +109,7 @@ struct StoredVersionsTests {
         #expect(try found.protobuf() == Message(schema, json: Array(wanted.utf8)).protobuf())
     }
 
-    @Test func aSurveyNamesWhatCannotBeRead() async throws {
+    @Test func anInventoryNamesWhatCannotBeRead() async throws {
         let named = #"{"metadata":{"name":"a"}}"#
         let claim = ResourceV1beta1.ResourceClaim.schema
         // Field 99 has the value 0 in the first object, which means that it is not set.
@@ -125,23 +125,28 @@ struct StoredVersionsTests {
         try await self.put("a.example/gone/a", Array(named.utf8))
         let definition = #"{"spec":{"group":"a.example","names":{"plural":"gadgets"}}}"#
         try await self.put("apiextensions.k8s.io/customresourcedefinitions/gadgets.a.example", Array(definition.utf8))
-        let logger = Logger(label: "survey")
-        let survey = try await StoreSurvey(self.store, encryptionPath: nil, clock: SystemWallClock(), logger: logger) {
+        let logger = Logger(label: "inventory")
+        let inventory = try await StoreInventory(
+            self.store,
+            encryptionPath: nil,
+            clock: SystemWallClock(),
+            logger: logger
+        ) {
             _ in
         }
-        func keys(_ problems: [StoreSurvey.Problem]) -> [String] {
+        func keys(_ problems: [StoreInventory.Problem]) -> [String] {
             problems.map { String(decoding: $0.key, as: UTF8.self) }
         }
         let counts = [
             "nodes": 2, "resourceclaims.resource.k8s.io": 1, "gadgets.a.example": 1,
             "customresourcedefinitions.apiextensions.k8s.io": 1,
         ]
-        #expect(survey.counts == counts)
-        #expect(survey.unserved == ["leasecandidates": 1, "a.example/gone": 1])
-        #expect(survey.gates.isEmpty)
-        #expect(survey.ranges == ["serviceips": "r"])
-        #expect(keys(survey.undecodable) == ["/registry/resourceclaims/n/old"])
-        #expect(keys(survey.undecryptable) == ["/registry/secrets/n/a"])
-        #expect(keys(survey.partlyKnown) == ["/registry/minions/b"])
+        #expect(inventory.counts == counts)
+        #expect(inventory.unserved == ["leasecandidates": 1, "a.example/gone": 1])
+        #expect(inventory.gates.isEmpty)
+        #expect(inventory.ranges == ["serviceips": "r"])
+        #expect(keys(inventory.undecodable) == ["/registry/resourceclaims/n/old"])
+        #expect(keys(inventory.undecryptable) == ["/registry/secrets/n/a"])
+        #expect(keys(inventory.partlyKnown) == ["/registry/minions/b"])
     }
 }

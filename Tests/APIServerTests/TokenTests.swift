@@ -10,7 +10,7 @@ import Transport
 struct TokenTests {
     private static let reviews = "/apis/authentication.k8s.io/v1/selfsubjectreviews"
 
-    /// Whom the server takes the bearer of a token for: the review, or a refusal.
+    /// Whom the server takes the bearer of a token for: the review, or a rejection.
     private func whoAmI(
         _ server: TestServer,
         _ token: String,
@@ -190,7 +190,7 @@ struct TokenTests {
     @Test func proxiesNameUsers() async throws {
         let front = try CertificateAuthority(commonName: "front", now: SystemWallClock().now())
         try await TestServer.run {
-            var proxy = ProxyAuthentication(authorityPEM: front.certificatePEM)
+            var proxy = ProxyAuthentication(caPEM: front.certificatePEM)
             proxy.allowedNames = ["proxy"]
             $0.proxyAuthentication = proxy
         } _: { server in

@@ -205,7 +205,7 @@ struct WebhookTests {
                     clusterName: "hook",
                     cluster: Kubeconfig.Cluster(
                         server: url + path,
-                        certificateAuthorityPEM: authority.certificatePEM
+                        caPEM: authority.certificatePEM
                     ),
                     userName: "server",
                     user: Kubeconfig.User(token: "t")

@@ -18,9 +18,9 @@ struct WorkloadGateTests {
                 """
             let path = "/apis/autoscaling/v2/namespaces/default/horizontalpodautoscalers"
             let answer = try await server.send("POST", path, autoscaler)
-            let refusal = "Invalid value: 0: must be greater than or equal to 1"
+            let errorText = "Invalid value: 0: must be greater than or equal to 1"
             #expect(answer.status == (isOn ? 201 : 422))
-            #expect(answer["details.causes.0.message"]?.string == (isOn ? nil : refusal))
+            #expect(answer["details.causes.0.message"]?.string == (isOn ? nil : errorText))
         }
     }
 

@@ -8,7 +8,7 @@ struct CELSyntaxTests {
     )
     private static let environment = CELEnvironment(variables: ["self": .dyn, "record": Self.record, "count": .int])
 
-    private static func complaint(_ text: String) -> String? {
+    private static func compileError(_ text: String) -> String? {
         do throws(CELCompileError) {
             _ = try CELProgram(text, environment: Self.environment)
             return nil
@@ -20,27 +20,27 @@ struct CELSyntaxTests {
     @Test("an undeclared name is shown in its line, as cel-go shows it")
     func undeclared() {
         #expect(
-            Self.complaint("self.a > 0 &&\n  other > 1")
+            Self.compileError("self.a > 0 &&\n  other > 1")
                 == "ERROR: <input>:2:3: undeclared reference to 'other' (in container '')\n |   other > 1\n | ..^"
         )
         #expect(
-            Self.complaint("fun()")
+            Self.compileError("fun()")
                 == "ERROR: <input>:1:4: undeclared reference to 'fun' (in container '')\n | fun()\n | ...^"
         )
         #expect(
-            Self.complaint("'string'.fun()") == """
+            Self.compileError("'string'.fun()") == """
                 ERROR: <input>:1:13: undeclared reference to 'fun' (in container '')
                  | 'string'.fun()
                  | ............^
                 """
         )
-        #expect(Self.complaint("[1].all(x, true) && x == 1")?.contains("undeclared reference to 'x'") == true)
+        #expect(Self.compileError("[1].all(x, true) && x == 1")?.contains("undeclared reference to 'x'") == true)
     }
 
     @Test("all that is wrong is told, in the order of the places")
     func several() {
         #expect(
-            Self.complaint("x == 1 || y == 2") == """
+            Self.compileError("x == 1 || y == 2") == """
                 ERROR: <input>:1:1: undeclared reference to 'x' (in container '')
                  | x == 1 || y == 2
                  | ^
@@ -85,7 +85,7 @@ struct CELSyntaxTests {
         ("sets.contains([1], ['a'])", "found no matching overload for 'sets.contains' applied to '(list(int), list("),
     ])
     func mistyped(_ text: String, _ part: String) {
-        #expect(Self.complaint(text)?.contains(part) == true, "\(text): \(Self.complaint(text) ?? "compiles")")
+        #expect(Self.compileError(text)?.contains(part) == true, "\(text): \(Self.compileError(text) ?? "compiles")")
     }
 
     @Test(arguments: [
@@ -114,7 +114,7 @@ struct CELSyntaxTests {
         ("1 2", "extraneous input '2' expecting <EOF>"),
     ])
     func malformed(_ text: String, _ part: String) {
-        #expect(Self.complaint(text)?.contains(part) == true, "\(text): \(Self.complaint(text) ?? "compiles")")
+        #expect(Self.compileError(text)?.contains(part) == true, "\(text): \(Self.compileError(text) ?? "compiles")")
     }
 
     @Test("depth and length are bounded, and what is within the bounds compiles")
@@ -122,14 +122,14 @@ struct CELSyntaxTests {
         let limit = "expression recursion limit exceeded: 250"
         for (open, close) in [("(", ")"), ("[", "]"), ("!", ""), ("self[", "]"), ("{1:", "}"), ("true ? 1 : ", "")] {
             let deep = String(repeating: open, count: 5_000) + "1" + String(repeating: close, count: 5_000)
-            #expect(Self.complaint(deep)?.contains(limit) == true, "\(open)")
+            #expect(Self.compileError(deep)?.contains(limit) == true, "\(open)")
         }
-        #expect(Self.complaint("1" + String(repeating: "+1", count: 5_000))?.contains(limit) == true)
-        #expect(Self.complaint("self" + String(repeating: ".a", count: 5_000))?.contains(limit) == true)
-        #expect(Self.complaint("true" + String(repeating: " && true", count: 5_000)) == nil)
-        #expect(Self.complaint(String(repeating: "(", count: 100) + "1" + String(repeating: ")", count: 100)) == nil)
-        #expect(Self.complaint("[" + String(repeating: "self == 1,", count: 5_000) + "]") == nil)
+        #expect(Self.compileError("1" + String(repeating: "+1", count: 5_000))?.contains(limit) == true)
+        #expect(Self.compileError("self" + String(repeating: ".a", count: 5_000))?.contains(limit) == true)
+        #expect(Self.compileError("true" + String(repeating: " && true", count: 5_000)) == nil)
+        #expect(Self.compileError(String(repeating: "(", count: 100) + "1" + String(repeating: ")", count: 100)) == nil)
+        #expect(Self.compileError("[" + String(repeating: "self == 1,", count: 5_000) + "]") == nil)
         let long = String(repeating: " ", count: 100_001)
-        #expect(Self.complaint(long)?.contains("exceeds limit: size: 100001, limit 100000") == true)
+        #expect(Self.compileError(long)?.contains("exceeds limit: size: 100001, limit 100000") == true)
     }
 }

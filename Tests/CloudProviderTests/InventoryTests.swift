@@ -83,7 +83,7 @@ struct InventoryTests {
         ("192.0.2.20", "0.0.0.0/0", "loadBalancers.addresses: must be at most 4096"),
         ("192.0.2.20", "127.0.0.1", "loadBalancers.addresses: must be unicast"),
     ])
-    func faultsAreNamed(old: String, new: String, problem: String) {
+    func problemsAreNamed(old: String, new: String, problem: String) {
         let error = #expect(throws: Inventory.Problem.self) {
             try Inventory(yaml: Array(Self.text.replacing(old, with: new).utf8))
         }
@@ -126,11 +126,11 @@ struct InventoryTests {
     }
 
     @Test func whatAProxyCannotDoIsRefused() {
-        let faults: [(inout CloudV1.LoadBalancer) -> Void] = [
+        let corruptions: [(inout CloudV1.LoadBalancer) -> Void] = [
             { $0.ports[0].protocol = "UDP" }, { $0.ports[0].nodePort = 0 }, { $0.ipFamilies = ["IPv6"] },
             { $0.sourceRanges = ["all"] },
         ]
-        for spoil in faults {
+        for spoil in corruptions {
             var request = Self.request()
             spoil(&request.loadBalancer)
             #expect(throws: GRPCStatus.self) { try Self.plan(request, at: "192.0.2.8") }

@@ -111,8 +111,8 @@ struct OperatorTests {
 
     @Test func mistakesAreExplained() async {
         let twins = Operator(name: "twins", controllers: [WebsiteController(), WebsiteController()])
-        let refusal = await #expect(throws: ClientError.self) { try await twins.run() }
-        #expect(refusal?.message == #"two controllers are named "website-controller"; rename one"#)
+        let error = await #expect(throws: ClientError.self) { try await twins.run() }
+        #expect(error?.message == #"two controllers are named "website-controller"; rename one"#)
         let failure = await #expect(throws: TestClusterError.self) {
             try await TestAPIServer.run(program: "/missing") { _ in }
         }

@@ -42,14 +42,14 @@ struct ControlPlane: Sendable {
             try Self.configuration(port: port, authority, user: user, groups, now: issuedAt)
         }
         let client = try KubernetesClient(configuration("admin", ["system:masters"]), logger: logger)
-        let refusals = RefusalLog()
+        let denials = DenialLog()
         let own = try configuration("system:kube-controller-manager")
         var controllers = ControllerManager.Configuration(
             client: try KubernetesClient(own, logger: logger),
             rootCAPEM: authority.certificatePEM,
             clock: clock,
             seed: 1,
-            logger: refusals.logger
+            logger: denials.logger
         )
         controllers.nodeLifecycle = nodeLifecycle
         controllers.accountConnections = try HTTPAPITransport(own.anonymous, logger: logger)
@@ -59,7 +59,7 @@ struct ControlPlane: Sendable {
                 client: try KubernetesClient(configuration("system:kube-scheduler"), logger: logger),
                 clock: clock,
                 seed: 1,
-                logger: refusals.logger
+                logger: denials.logger
             )
         )
         let kubelets = PretendKubelets(client: client, nodes: (0..<nodes).map { "n\($0)" }, logger: logger)
@@ -82,7 +82,7 @@ struct ControlPlane: Sendable {
             while let result = await group.nextResult() { _ = result }
             try outcome.get()
         }
-        #expect(refusals.all == [])
+        #expect(denials.all == [])
         await store.shutdown()
     }
 

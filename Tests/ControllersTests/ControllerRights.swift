@@ -20,7 +20,7 @@ enum ControllerRights {
     ]
 
     /// What a controller wants and may not do.
-    static func refusals(of result: Reconciliation, by controller: String) -> [String] {
+    static func denials(of result: Reconciliation, by controller: String) -> [String] {
         let account = ControllerAccount.key(of: controller)
         let role = account.map { "system:controller:\($0.name)" } ?? "system:kube-controller-manager"
         let rules = Self.ownRoles[account?.name ?? ""] ?? Self.roles[role] ?? []

@@ -109,7 +109,7 @@ struct LocalVolumeControllerTests {
     }
 
     /// Under another name, a backup from before the deletion would not find the volume.
-    @Test func aRevivedVolumeKeepsItsName() {
+    @Test func aRecoveredVolumeKeepsItsName() {
         var simulation = Self.cluster()
         simulation.create(
             Self.claim(on: "b") { $0.metadata.annotations[LocalCSIDriver.formerVolumeKey] = "pvc-former" }

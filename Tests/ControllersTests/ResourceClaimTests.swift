@@ -58,7 +58,7 @@ struct ResourceClaimTests {
         let pod = try #require(self.simulation.world.get(CoreV1.Pod.self, Self.key("web")))
         #expect(self.claims.count == 1 && claim.metadata.generateName == "web-gpu-")
         #expect(claim.spec == Self.template.spec.spec && claim.metadata.labels == ["a": "b"])
-        #expect(ResourceClaims.ownerFault(of: claim, for: pod) == nil)
+        #expect(ResourceClaims.ownerMismatch(of: claim, for: pod) == nil)
         #expect(ResourceClaims.names(of: pod) == [claim.metadata.name])
 
         self.simulation.delete(Claim.resource, ObjectKey(claim.metadata))

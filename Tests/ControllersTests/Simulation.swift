@@ -105,8 +105,8 @@ struct Simulation {
     mutating func settle(sourceLocation: SourceLocation = #_sourceLocation) {
         for _ in 0..<10_000 {
             let didWork = self.step { result, controller in
-                for refusal in ControllerRights.refusals(of: result, by: controller) {
-                    Issue.record("\(refusal)", sourceLocation: sourceLocation)
+                for denial in ControllerRights.denials(of: result, by: controller) {
+                    Issue.record("\(denial)", sourceLocation: sourceLocation)
                 }
             }
             if !didWork { return }

@@ -56,7 +56,7 @@ struct StorageMigrationTests {
         #expect(end == "Succeeded")
     }
 
-    @Test func onlyARefusalFailsTheMigration() throws {
+    @Test func onlyARejectionFailsTheMigration() throws {
         let page = Inquiry.Answer.success(self.page(["9"]))
         #expect(try self.pass([page, .failure(StatusError(.forbidden, "no"))]).end == "Failed")
         #expect(try self.pass([page, .failure(StatusError(.internalError, "later"))]).end == "later")

@@ -86,9 +86,9 @@ struct WriteExecutorTests {
 
     @Test func namespaceThatIsGoingLacksNothing() {
         let write = Write.create(CoreV1.Pod())
-        var refusal = StatusError.forbidden(CoreV1.Pod.resource.groupResource, "a", "because it is being terminated")
-        #expect(!write.tolerates(refusal))
-        refusal.status.details?.causes = [MetaV1.StatusCause { $0.reason = "NamespaceTerminating" }]
-        #expect(write.tolerates(refusal))
+        var error = StatusError.forbidden(CoreV1.Pod.resource.groupResource, "a", "because it is being terminated")
+        #expect(!write.tolerates(error))
+        error.status.details?.causes = [MetaV1.StatusCause { $0.reason = "NamespaceTerminating" }]
+        #expect(write.tolerates(error))
     }
 }

@@ -20,7 +20,7 @@ struct DurationTextTests {
         ("2562047h47m16.854775808s", "invalid"), ("9223372036854775807ns.1s", "invalid"),
         ("99999999999999999999h", "invalid"), ("1h5", "missing unit in"), ("1d", #"unknown unit "d" in"#),
     ])
-    func refusalsHaveGosWords(text: String, reason: String) {
+    func errorsHaveGosWords(text: String, reason: String) {
         let error = #expect(throws: DurationText.ParseError.self) { try DurationText.parse(text) }
         #expect(error?.message == "time: \(reason) duration \"\(text)\"")
     }

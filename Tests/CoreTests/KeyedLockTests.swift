@@ -3,7 +3,7 @@ import Synchronization
 import Testing
 
 struct KeyedLockTests {
-    private struct Refusal: Error {}
+    private struct Failure: Error {}
 
     private final class Holders: Sendable {
         let count = Atomic(0)
@@ -34,7 +34,7 @@ struct KeyedLockTests {
 
     @Test func aFailureReleasesTheLock() async throws {
         let lock = KeyedLock()
-        await #expect(throws: Refusal.self) { try await lock.runToEnd("name") { throw Refusal() } }
+        await #expect(throws: Failure.self) { try await lock.runToEnd("name") { throw Failure() } }
         #expect(try await lock.runToEnd("name") { 7 } == 7)
     }
 

@@ -1,4 +1,5 @@
 import Core
+import FoundationEssentials
 import TestSupport
 import Testing
 
@@ -37,23 +38,29 @@ struct LoopTests {
     }
 
     @Test(arguments: [("list", []), ("write", ["the list fails"])])
-    func aLoopWithAnObstacleIsStuckEvenIfItRests(success: String, obstacles: [String]) async throws {
+    func aLoopWithABlockerIsStuckEvenIfItRests(success: String, blockers: [String]) async throws {
         let stuck = try await self.stuck(after: .seconds(70)) {
-            Loop.addObstacle(to: "list") { "the list fails" }
-            Loop.removeObstacle(to: success == "list" ? "list" : "write")
+            Loop.addBlocker(to: "list") { "the list fails" }
+            Loop.removeBlocker(to: success == "list" ? "list" : "write")
             try await self.clock.tick(every: .seconds(7200))
         }
-        #expect(stuck.compactMap(\.obstacle) == obstacles)
+        #expect(stuck.compactMap(\.blocker) == blockers)
     }
 
-    @Test func theEndOfOneObstacleLeavesTheOthers() async throws {
+    @Test func theEndOfOneBlockerLeavesTheOthers() async throws {
         let stuck = try await self.stuck(after: .seconds(70)) {
-            Loop.addObstacle(to: "list") { "the list fails" }
-            Loop.addObstacle(to: "write") { "the write fails" }
-            Loop.removeObstacle(to: "write")
+            Loop.addBlocker(to: "list") { "the list fails" }
+            Loop.addBlocker(to: "write") { "the write fails" }
+            Loop.removeBlocker(to: "write")
             try await self.clock.tick(every: .seconds(7200))
         }
-        #expect(stuck.compactMap(\.obstacle) == ["the list fails"])
+        #expect(stuck.compactMap(\.blocker) == ["the list fails"])
+    }
+
+    @Test func theHealthThatEarlierReleasesWriteIsRead() throws {
+        let json = #"{"name":"kubelet/eviction","stuckSince":7,"obstacle":"the list fails"}"#
+        let health = try JSONDecoder().decode(LoopHealth.self, from: Data(json.utf8))
+        #expect(health == LoopHealth(name: "kubelet/eviction", stuckSince: 7, blocker: "the list fails"))
     }
 
     @Test func aLoopThatHasEndedIsForgotten() async throws {

@@ -13,7 +13,7 @@ enum ImageChecks {
         guard manifest.essentials.variant(for: .current)?.digest == manifest.variant(for: .current)?.digest else {
             return "the essentials lead to another variant"
         }
-        return self.objection(toEssentialsOf: manifest)
+        return self.problem(inEssentialsOf: manifest)
     }
 
     static func configuration(_ bytes: [UInt8]) -> String? {
@@ -23,11 +23,11 @@ enum ImageChecks {
             guard Int64(name) == nil else { return "the number \(name) is taken for a name" }
             guard !name.utf8.contains(0) else { return "the user's name cannot be sent over CRI" }
         }
-        return self.objection(toEssentialsOf: configuration)
+        return self.problem(inEssentialsOf: configuration)
     }
 
     /// The parent checks a worker's answer again, and must accept it.
-    private static func objection(toEssentialsOf document: some ImageDocument) -> String? {
+    private static func problem(inEssentialsOf document: some ImageDocument) -> String? {
         do {
             try document.essentials.checkLimits()
             return nil

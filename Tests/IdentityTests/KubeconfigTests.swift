@@ -6,7 +6,7 @@ struct KubeconfigTests {
     @Test func textRoundTrips() throws {
         var config = Kubeconfig(
             clusterName: "martlet",
-            cluster: .init(server: "https://127.0.0.1:6443", certificateAuthorityPEM: "CA\n"),
+            cluster: .init(server: "https://127.0.0.1:6443", caPEM: "CA\n"),
             userName: "admin",
             user: .init(clientCertificatePEM: "CERT\n", clientKeyPEM: "KEY\n")
         )
@@ -20,13 +20,13 @@ struct KubeconfigTests {
     @Test func connectionOfTheCurrentContext() throws {
         let config = Kubeconfig(
             clusterName: "martlet",
-            cluster: .init(server: "https://127.0.0.1:6443", certificateAuthorityPEM: "CA\n"),
+            cluster: .init(server: "https://127.0.0.1:6443", caPEM: "CA\n"),
             userName: "admin",
             user: .init(clientCertificatePEM: "CERT\n", clientKeyPEM: "KEY\n")
         )
         let connection = try config.connection()
         #expect(connection.server == "https://127.0.0.1:6443")
-        #expect(connection.certificateAuthorityPEM == "CA\n")
+        #expect(connection.caPEM == "CA\n")
         #expect(connection.clientKeyPair == KeyPair(certificatePEM: "CERT\n", privateKeyPEM: "KEY\n"))
         #expect(connection.namespace == "default")
     }
@@ -55,7 +55,7 @@ struct KubeconfigTests {
                 """
         )
         let connection = try config.connection()
-        #expect(connection.certificateAuthorityPEM == "CA\n")
+        #expect(connection.caPEM == "CA\n")
         #expect(connection.tlsServerName == "kubernetes")
         #expect(connection.namespace == "n")
         #expect(connection.clientKeyPair?.privateKeyPEM == "KEY\n")

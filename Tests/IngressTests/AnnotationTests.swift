@@ -50,7 +50,7 @@ struct AnnotationTests {
         #expect(texts.filter { RoutingPattern(rawValue: $0)?.isAmbiguous != false } == Array(texts.prefix(3)))
     }
 
-    @Test func aRefusalNamesWhatIsMissing() throws {
+    @Test func aRejectionNamesWhatIsMissing() throws {
         #expect(Self.read(["auth-secret": "users"]).verdicts.first?.reason.contains("needs a valid auth-type") == true)
         #expect(IngressAnnotations(["nginx.org/basic-auth-secret": "users"], namespace: "default").isClosed)
         var scene = try Scene()

@@ -40,8 +40,8 @@ struct GatewayAddressTests {
         self.scene.settings.gatewayAddresses = .pool
         try self.scene.gateway("new", "{name: ssh, port: 22, protocol: TCP}")
         let outcome = try self.scene.settle()
-        #expect(GatewayStatusTests.remarks(outcome.statuses["old"]) == "")
-        #expect(GatewayStatusTests.remarks(outcome.statuses["new"]).hasPrefix("Programmed False AddressNotAssigned"))
+        #expect(GatewayStatusTests.problems(outcome.statuses["old"]) == "")
+        #expect(GatewayStatusTests.problems(outcome.statuses["new"]).hasPrefix("Programmed False AddressNotAssigned"))
         #expect(outcome.whole.proxyObjects.map(\.service.spec.type) == [.loadBalancer])
     }
 
@@ -115,7 +115,7 @@ struct GatewayAddressTests {
         try self.scene.add(.gateway, "web", "\(Self.own), listeners: [\(Self.http)], \(allowed)")
         try self.scene.add(.listenerSet, "set", "parentRef: {name: web}, listeners: [\(listeners)]")
         let entries = try #require(try self.scene.settle().statuses["set"]?["listeners"]?.array)
-        #expect(entries.map { GatewayStatusTests.remarks($0).isEmpty } == [false, true])
+        #expect(entries.map { GatewayStatusTests.problems($0).isEmpty } == [false, true])
     }
 
     @Test(arguments: [
@@ -144,7 +144,7 @@ struct GatewayAddressTests {
         )
         let outcome = try self.scene.settle()
         let expected = reason.isEmpty ? "" : "Accepted False \(reason), Programmed False \(reason)"
-        #expect(GatewayStatusTests.remarks(outcome.statuses["set"]) == expected)
+        #expect(GatewayStatusTests.problems(outcome.statuses["set"]) == expected)
         #expect(outcome.statuses["web"]?["attachedListenerSets"] == .integer(reason.isEmpty ? 1 : 0))
         #expect(outcome.served == (reason.isEmpty ? ["set.test other"] : []))
     }

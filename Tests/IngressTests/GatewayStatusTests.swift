@@ -10,7 +10,7 @@ struct GatewayStatusTests {
     private static let http = "{name: http, port: 80, protocol: HTTP}"
 
     /// The conditions whose reason is not the usual one.
-    static func remarks(_ holder: JSONValue?) -> String {
+    static func problems(_ holder: JSONValue?) -> String {
         guard let conditions = holder?["conditions"]?.array else { return "no status" }
         return conditions.filter { $0["type"] != $0["reason"] && $0["reason"] != "NoConflicts" }.map { condition in
             ["type", "status", "reason"].compactMap { condition[$0]?.string }.joined(separator: " ")
@@ -43,7 +43,7 @@ struct GatewayStatusTests {
             "ResolvedRefs False RefNotPermitted"
         ),
     ])
-    func aListenerSaysWhyItIsNotServed(listener: String, remarks: String) throws {
+    func aListenerSaysWhyItIsNotServed(listener: String, problems: String) throws {
         var scene = try Scene()
         for name in ["granted", "private"] { scene.secret(name, in: "other", try Scene.keyPair(name)) }
         try scene.add(
@@ -61,11 +61,11 @@ struct GatewayStatusTests {
         // A Gateway that has been accepted at the nodes' addresses stays there.
         try scene.store(["younger": ["conditions": [["type": "Accepted", "status": "True"]]]])
         let outcome = scene.translate()
-        let expected = remarks.isEmpty ? "" : "\(remarks), Programmed False Invalid"
-        #expect(Self.remarks(outcome.statuses["younger"]?["listeners"]?.array?.first) == expected)
-        #expect(Self.remarks(outcome.statuses["younger"]).hasSuffix("Programmed False Invalid") == !remarks.isEmpty)
+        let expected = problems.isEmpty ? "" : "\(problems), Programmed False Invalid"
+        #expect(Self.problems(outcome.statuses["younger"]?["listeners"]?.array?.first) == expected)
+        #expect(Self.problems(outcome.statuses["younger"]).hasSuffix("Programmed False Invalid") == !problems.isEmpty)
         #expect(outcome.statuses["older"] == nil)
-        #expect(remarks.isEmpty || outcome.table == before)
+        #expect(problems.isEmpty || outcome.table == before)
     }
 
     @Test(arguments: [
@@ -91,7 +91,7 @@ struct GatewayStatusTests {
             "ResolvedRefs False RefNotPermitted"
         ),
     ])
-    func aRouteSaysWhyItIsNotServed(parent: String, spec: String, remarks: String) throws {
+    func aRouteSaysWhyItIsNotServed(parent: String, spec: String, problems: String) throws {
         var scene = try Scene()
         func listener(_ name: String, from: String) -> String {
             "{name: \(name), hostname: '*.\(name).test', port: 80, protocol: HTTP, "
@@ -111,9 +111,9 @@ struct GatewayStatusTests {
             "parentRefs: [{name: web, namespace: default, \(parent)}], \(spec)"
         )
         let statuses = scene.translate().statuses
-        #expect(Self.remarks(statuses["route"]?["parents"]?.array?.first) == remarks)
+        #expect(Self.problems(statuses["route"]?["parents"]?.array?.first) == problems)
         let attached = statuses["web"]?["listeners"]?.array?.contains { $0["attachedRoutes"] == 1 }
-        #expect(attached == !remarks.hasPrefix("Accepted"))
+        #expect(attached == !problems.hasPrefix("Accepted"))
     }
 
     @Test func gatewaysThatAreNotAcceptedOpenNoPort() throws {
@@ -132,7 +132,7 @@ struct GatewayStatusTests {
         let outcome = scene.translate()
         #expect(outcome.table.ports.isEmpty)
         #expect(
-            outcome.statuses.mapValues(Self.remarks) == [
+            outcome.statuses.mapValues(Self.problems) == [
                 "martlet": "", "tuned": "Accepted False InvalidParameters",
                 "of-tuned": "Accepted False Invalid, Programmed False Invalid",
                 "fixed": "Accepted False UnsupportedAddress, Programmed False Invalid",

@@ -114,11 +114,11 @@ extension RoutingTests {
             try proxy.scene.route("route", at: "web", rules: Self.sending(to: "a"))
             let validation = "validation: {hostname: pod, caCertificateRefs: [{kind: ConfigMap, name: ca}]}"
             try proxy.scene.add(.backendTLSPolicy, "policy", "targetRefs: [{kind: Service, name: a}], \(validation)")
-            for (status, remarks) in [
+            for (status, problems) in [
                 ("500", "Accepted False NoValidCACertificate, ResolvedRefs False InvalidCACertificateRef"), ("503", ""),
             ] {
                 let outcome = try proxy.scene.settle()
-                #expect(GatewayStatusTests.remarks(outcome.statuses["policy"]?["ancestors"]?.array?.first) == remarks)
+                #expect(GatewayStatusTests.problems(outcome.statuses["policy"]?["ancestors"]?.array?.first) == problems)
                 try await proxy.apply(outcome.table)
                 #expect(try proxy.get("http://web.test") == status)
                 let stranger = try CertificateAuthority(commonName: "stranger", now: SystemWallClock().now())

@@ -117,7 +117,7 @@ extension RoutingTests {
     }
 
     /// The server of the error pages answers 200 to all but the check.
-    @Test func anErrorPageDoesNotTurnARefusalIntoConsent() async throws {
+    @Test func anErrorPageDoesNotTurnARejectionIntoConsent() async throws {
         let server = """
             bind 127.0.0.1:18030
             http-request return status 401 if { path /auth }

@@ -7,7 +7,7 @@ import Wire
 
 /// A runtime whose answers lack something.
 struct CRIClientTests {
-    private static func complaint(_ body: () async throws -> Void) async -> String {
+    private static func errorMessage(_ body: () async throws -> Void) async -> String {
         do {
             try await body()
             return ""
@@ -29,9 +29,9 @@ struct CRIClientTests {
             CRI.StatusResponse { $0.status.conditions = [CRI.RuntimeCondition { $0.type = "RuntimeReady" }] }
         }
         try await TestRuntime.run(router) { tools in
-            let version = await Self.complaint { _ = try await tools.context.cri.version() }
+            let version = await Self.errorMessage { _ = try await tools.context.cri.version() }
             #expect(version.hasPrefix("not all fields are set in VersionResponse"))
-            let status = await Self.complaint { _ = try await tools.context.cri.status() }
+            let status = await Self.errorMessage { _ = try await tools.context.cri.status() }
             #expect(status == "RuntimeReady or NetworkReady condition are not set")
         }
     }
@@ -44,7 +44,7 @@ struct CRIClientTests {
         }
         try await TestRuntime.run(router) { tools in
             for (image, text) in ["absent": "rpc error: code = NotFound desc = it failed", "other": "it failed"] {
-                let complaint = await Self.complaint {
+                let errorMessage = await Self.errorMessage {
                     _ = try await tools.context.cri.pullImage(
                         image,
                         auth: nil,
@@ -52,7 +52,7 @@ struct CRIClientTests {
                         sandboxConfig: CRI.PodSandboxConfig()
                     )
                 }
-                #expect(complaint == text)
+                #expect(errorMessage == text)
             }
         }
     }
@@ -63,10 +63,10 @@ struct CRIClientTests {
         router.register(CRI.RuntimeService.exec) { _, _ in CRI.ExecResponse() }
         try await TestRuntime.run(router) { tools in
             let config = CRI.PodSandboxConfig { $0.metadata.name = "p" }
-            let sandbox = await Self.complaint { _ = try await tools.context.cri.runPodSandbox(config) }
+            let sandbox = await Self.errorMessage { _ = try await tools.context.cri.runPodSandbox(config) }
             #expect(sandbox == "PodSandboxId is not set for sandbox \"p\"")
             #expect(
-                await Self.complaint { _ = try await tools.context.cri.exec(CRI.ExecRequest()) } == "URL is not set"
+                await Self.errorMessage { _ = try await tools.context.cri.exec(CRI.ExecRequest()) } == "URL is not set"
             )
         }
     }

@@ -234,20 +234,20 @@ struct ContainerConfigTests {
         let container = pod.spec.containers[0]
         let rootImage = CRI.Image { $0.id = "x" }
         let text = "container has runAsNonRoot and image will run as root (pod: \"p_default(u1)\", container: c)"
-        #expect(SecurityProfiles.rootObjection(container, in: pod, image: rootImage) == text)
+        #expect(SecurityProfiles.nonRootViolation(container, in: pod, image: rootImage) == text)
         let userImage = CRI.Image { $0.uid = CRI.Int64Value { $0.value = 1000 } }
-        #expect(SecurityProfiles.rootObjection(container, in: pod, image: userImage) == nil)
-        #expect(SecurityProfiles.rootObjection(container, in: pod, image: nil) == text)
+        #expect(SecurityProfiles.nonRootViolation(container, in: pod, image: userImage) == nil)
+        #expect(SecurityProfiles.nonRootViolation(container, in: pod, image: nil) == text)
         let wrapping = CRI.Image { $0.uid = CRI.Int64Value { $0.value = 1 << 32 } }
         #expect(
-            SecurityProfiles.rootObjection(container, in: pod, image: wrapping) == """
+            SecurityProfiles.nonRootViolation(container, in: pod, image: wrapping) == """
                 container has runAsNonRoot and image has an invalid user id (4294967296). (Must be 1-(2147483647)): \
                 must be between 0 and 2147483647, inclusive (pod: "p_default(u1)", container: c)
                 """
         )
         pod.spec.securityContext?.runAsUser = 0
         let breaks = "container's runAsUser breaks non-root policy (pod: \"p_default(u1)\", container: c)"
-        #expect(SecurityProfiles.rootObjection(container, in: pod, image: userImage) == breaks)
+        #expect(SecurityProfiles.nonRootViolation(container, in: pod, image: userImage) == breaks)
     }
 
     struct Name: Sendable {

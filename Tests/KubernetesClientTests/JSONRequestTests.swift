@@ -52,7 +52,7 @@ struct JSONRequestTests {
         #expect(error?.isExpired == true)
     }
 
-    @Test func refusalsAreStatuses() async throws {
+    @Test func rejectionsAreStatuses() async throws {
         let status = #"{"kind":"Status","status":"Failure","reason":"NotFound","message":"gone","code":404}"#
         let client = KubernetesClient(transport: Server(status: 404, pieces: [status]))
         let error = await #expect(throws: StatusError.self) { try await client.json(APIRequest(path: "/apis")) }

@@ -55,7 +55,7 @@ struct ObjectFeedTests {
         #expect(self.log.text.contains("the watch has expired"))
     }
 
-    @Test func aRefusalAtTheStartIsThrown() async {
+    @Test func aRejectionAtTheStartIsThrown() async {
         let server = ScriptedServer([.status(503), .list(at: 1), .status(403)])
         let error = await #expect(throws: StatusError.self) { try await self.events(1, of: server) }
         #expect(error?.code == 403)

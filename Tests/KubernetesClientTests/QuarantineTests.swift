@@ -9,7 +9,7 @@ import Wire
 final class QuarantineTests {
     private let memory = UnsafeMutableRawPointer.allocate(byteCount: WorkSlots.sizeBytes, alignment: 8)
     private let slots: WorkSlots
-    private var ledger = CrashLedger()
+    private var history = CrashHistory()
     private let pod = CoreV1.Pod {
         $0.metadata.namespace = "default"
         $0.metadata.name = "web"
@@ -24,7 +24,7 @@ final class QuarantineTests {
 
     deinit { self.memory.deallocate() }
 
-    private var quarantine: Quarantine { Quarantine(ledger: self.ledger, slots: self.slots) }
+    private var quarantine: Quarantine { Quarantine(history: self.history, slots: self.slots) }
 
     private func work(_ edit: (inout CoreV1.Pod) -> Void = { _ in }) -> GuardedWork {
         var pod = self.pod
@@ -35,7 +35,7 @@ final class QuarantineTests {
     /// Does what the supervisor does if the process ends during the work.
     private func crash(during work: GuardedWork, ago: Duration = .zero) {
         for suspect in self.quarantine.run(work, { self.slots.suspects(ofThread: nil) }) {
-            self.ledger.record(suspect, now: SystemWallClock().now() - ago)
+            self.history.record(suspect, now: SystemWallClock().now() - ago)
         }
     }
 
@@ -94,12 +94,12 @@ final class QuarantineTests {
         #expect(self.quarantine.skips(work) == isSkipped)
     }
 
-    @Test func theLedgerForgetsTheOldest() {
+    @Test func theHistoryForgetsTheOldest() {
         let now = Instant(nanosecondsSinceEpoch: 0)
-        let suspects = (0..<CrashLedger.entriesMax).map { GuardedWork("a", key: "\($0)").suspect }
-        self.ledger = CrashLedger(entries: suspects.map { .init(suspect: $0, count: 1, time: now) })
-        self.ledger.record(self.work().suspect, now: now)
-        #expect(self.ledger.entries.count == CrashLedger.entriesMax)
-        #expect(self.ledger.entries.first?.suspect.key.name == "1")
+        let suspects = (0..<CrashHistory.entriesMax).map { GuardedWork("a", key: "\($0)").suspect }
+        self.history = CrashHistory(entries: suspects.map { .init(suspect: $0, count: 1, time: now) })
+        self.history.record(self.work().suspect, now: now)
+        #expect(self.history.entries.count == CrashHistory.entriesMax)
+        #expect(self.history.entries.first?.suspect.key.name == "1")
     }
 }

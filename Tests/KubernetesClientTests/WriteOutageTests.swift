@@ -7,9 +7,9 @@ struct WriteOutageTests {
     private let failure = StatusError(.internalError, "the disk is on fire")
 
     @Test(arguments: [StatusError(.forbidden, "exceeded quota"), StatusError(.unset, "a webhook denies it", code: 500)])
-    func aRefusalIsNoOutage(refusal: StatusError) {
+    func aRejectionIsNoOutage(error: StatusError) {
         var outage = WriteOutage<String>()
-        outage.failed(to: "reconcile", "a", error: refusal)
+        outage.failed(to: "reconcile", "a", error: error)
         #expect(outage.cause == nil)
     }
 

@@ -16,7 +16,7 @@ import Testing
         await #expect(throws: SyscallError.self) { try await self.shell.output(arguments, bytesMax: 299_999) }
     }
 
-    @Test func aFailureHasTheStatusAndTheComplaint() async {
+    @Test func aFailureHasTheStatusAndTheErrorOutput() async {
         let error = await #expect(throws: ProgramError.self) {
             try await self.shell.run(["-c", "echo one >&2; echo two >&2; exit 3"])
         }

@@ -100,7 +100,7 @@ final class KeptVolumeTests {
         #expect(try Files.names(in: "\(self.root)/.deleted") == [])
     }
 
-    @Test func onlyItsOwnerRevivesACopyAndOnlyOnce() async throws {
+    @Test func onlyItsOwnerRecoversACopyAndOnlyOnce() async throws {
         try self.plant("v")
         await #expect(throws: GRPCStatus.self) { try await self.create("v", former: "v", tenant: "other") }
         for _ in 1...2 { try await self.create("v", former: "v") }
@@ -133,15 +133,15 @@ final class KeptVolumeTests {
         #expect(try self.copies() == ["v live 0"])
     }
 
-    @Test(arguments: [false, true]) func aVolumeWithoutItsRecordIsKeptToo(isRevived: Bool) async throws {
+    @Test(arguments: [false, true]) func aVolumeWithoutItsRecordIsKeptToo(isRecovered: Bool) async throws {
         try self.plant("v", in: ".")
         try Files.remove("\(self.root)/v/record")
         let driver = self.driver()
-        var order = CopyOrder(.revive(generation: 9), for: VolumeCopy(volume: "v", place: .live, generation: 0))
+        var order = CopyOrder(.recover(generation: 9), for: VolumeCopy(volume: "v", place: .live, generation: 0))
         order.owner = VolumeOwner(claim: "a/a", tenant: "first")
-        if isRevived { try await driver.carryOut(order) }
+        if isRecovered { try await driver.carryOut(order) }
         try await driver.delete(driver.item(.volume, "v"), of: "a/a")
-        #expect(try self.copies() == [isRevived ? "v kept 9" : "v kept 0"])
+        #expect(try self.copies() == [isRecovered ? "v kept 9" : "v kept 0"])
     }
 
     @Test func aLaterPlaceNeverReplacesAnEarlierCopy() async throws {

@@ -4,7 +4,7 @@ import Testing
 @Suite struct AuthCommandTests {
     /// A user that may write `w…` and read `r…`.
     private func makeApplier() throws -> Applier<MemoryKeyspace> {
-        var applier = Applier(space: MemoryKeyspace(), leases: LeaseBook())
+        var applier = Applier(space: MemoryKeyspace(), leases: LeaseTable())
         let changes: [AuthChange] = [
             .addUser(name: "root", passwordHash: [1], hasNoPassword: false), .grantRole(user: "root", role: "root"),
             .addUser(name: "u", passwordHash: [2], hasNoPassword: false), .addRole("role"),
@@ -21,14 +21,14 @@ import Testing
         return applier
     }
 
-    private func refusal(
+    private func denial(
         _ command: Command,
         by user: String = "u",
         _ applier: inout Applier<MemoryKeyspace>
-    ) throws -> AuthRefusal? {
+    ) throws -> AuthError? {
         let stamp = AuthStamp(user: user, revision: applier.auth.revision)
-        guard case .authRefused(let refusal) = try applier.apply(.authorized(stamp, command)) else { return nil }
-        return refusal
+        guard case .authRefused(let denial) = try applier.apply(.authorized(stamp, command)) else { return nil }
+        return denial
     }
 
     private func put(_ key: String, lease: Int64 = 0, wantsPrevious: Bool = false) -> PutOperation {
@@ -41,14 +41,14 @@ import Testing
 
     @Test func checksWritesWhenTheyAreApplied() throws {
         var applier = try self.makeApplier()
-        #expect(try self.refusal(.put(self.put("w1")), &applier) == nil)
-        #expect(try self.refusal(.put(self.put("r1")), &applier) == .permissionDenied)
-        #expect(try self.refusal(.put(self.put("r1")), by: "root", &applier) == nil)
-        #expect(try self.refusal(.put(self.put("w1", wantsPrevious: true)), &applier) == .permissionDenied)
-        #expect(try self.refusal(.delete(DeleteOperation(self.key("w1"))), &applier) == nil)
+        #expect(try self.denial(.put(self.put("w1")), &applier) == nil)
+        #expect(try self.denial(.put(self.put("r1")), &applier) == .permissionDenied)
+        #expect(try self.denial(.put(self.put("r1")), by: "root", &applier) == nil)
+        #expect(try self.denial(.put(self.put("w1", wantsPrevious: true)), &applier) == .permissionDenied)
+        #expect(try self.denial(.delete(DeleteOperation(self.key("w1"))), &applier) == nil)
         let revealing = DeleteOperation(self.key("w1"), wantsPrevious: true)
-        #expect(try self.refusal(.delete(revealing), &applier) == .permissionDenied)
-        #expect(try self.refusal(.auth(.addRole("mine")), &applier) == .permissionDenied)
+        #expect(try self.denial(.delete(revealing), &applier) == .permissionDenied)
+        #expect(try self.denial(.auth(.addRole("mine")), &applier) == .permissionDenied)
         #expect(applier.space.currentRevision == 4, "what was refused changed nothing")
     }
 
@@ -59,33 +59,33 @@ import Testing
             success: [.put(self.put("w1"))],
             failure: [.range(RangeQuery(self.key("r2")))]
         )
-        #expect(try self.refusal(.transaction(mayBe), &applier) == nil)
+        #expect(try self.denial(.transaction(mayBe), &applier) == nil)
         var asks = mayBe
         asks.comparisons = [Comparison(self.key("w1"), .equal, .version(0))]
-        #expect(try self.refusal(.transaction(asks), &applier) == .permissionDenied, "a condition reads")
+        #expect(try self.denial(.transaction(asks), &applier) == .permissionDenied, "a condition reads")
         var fails = mayBe
         fails.failure = [.transaction(Transaction(success: [.put(self.put("z"))]))]
-        #expect(try self.refusal(.transaction(fails), &applier) == .permissionDenied, "nested, and not run")
+        #expect(try self.denial(.transaction(fails), &applier) == .permissionDenied, "nested, and not run")
     }
 
     @Test func leasesBelongToWhoMayWriteTheirKeys() throws {
         var applier = try self.makeApplier()
         _ = try applier.apply(.grantLease(id: 7, timeToLive: 60))
-        #expect(try self.refusal(.put(self.put("w1", lease: 7)), &applier) == nil)
-        #expect(try self.refusal(.put(self.put("z", lease: 7)), by: "root", &applier) == nil)
-        #expect(try self.refusal(.put(self.put("w2", lease: 7)), &applier) == .permissionDenied)
-        #expect(try self.refusal(.revokeLease(id: 7), &applier) == .permissionDenied)
-        #expect(try self.refusal(.revokeLease(id: 7), by: "root", &applier) == nil)
+        #expect(try self.denial(.put(self.put("w1", lease: 7)), &applier) == nil)
+        #expect(try self.denial(.put(self.put("z", lease: 7)), by: "root", &applier) == nil)
+        #expect(try self.denial(.put(self.put("w2", lease: 7)), &applier) == .permissionDenied)
+        #expect(try self.denial(.revokeLease(id: 7), &applier) == .permissionDenied)
+        #expect(try self.denial(.revokeLease(id: 7), by: "root", &applier) == nil)
     }
 
     @Test func refusesWhatWasAllowedByEarlierRules() throws {
         var applier = try self.makeApplier()
         let stamp = AuthStamp(user: "u", revision: applier.auth.revision)
         _ = try applier.apply(.authorized(.own, .auth(.revokePermission(role: "role", key: [119], rangeEnd: [120]))))
-        guard case .authRefused(let refusal) = try applier.apply(.authorized(stamp, .put(self.put("w1")))) else {
+        guard case .authRefused(let denial) = try applier.apply(.authorized(stamp, .put(self.put("w1")))) else {
             throw MVCCError(.corrupt, "was done")
         }
-        #expect(refusal == .oldRevision)
+        #expect(denial == .oldRevision)
     }
 
     @Test func knowsItsOwnCommandsFromNobodys() throws {
@@ -151,11 +151,11 @@ import Testing
         var user = AuthUser(name: "u", passwordHash: [1, 2, 3], hasNoPassword: true)
         user.roles = ["a", "b"]
         #expect(try AuthUser(encoded: user.encoded()) == user)
-        var book = AuthBook()
-        _ = try book.apply(.addRole("r"))
-        _ = try book.apply(.grantPermission(role: "r", AuthPermission(.write, key: [2], rangeEnd: [0])))
-        _ = try book.apply(.grantPermission(role: "r", AuthPermission(.read, key: [1], rangeEnd: [])))
-        let role = try #require(book.role("r"))
+        var table = AuthTable()
+        _ = try table.apply(.addRole("r"))
+        _ = try table.apply(.grantPermission(role: "r", AuthPermission(.write, key: [2], rangeEnd: [0])))
+        _ = try table.apply(.grantPermission(role: "r", AuthPermission(.read, key: [1], rangeEnd: [])))
+        let role = try #require(table.role("r"))
         #expect(try AuthRole(encoded: role.encoded()) == role)
         #expect(throws: MVCCError.self) { try AuthRole(encoded: [255]) }
     }

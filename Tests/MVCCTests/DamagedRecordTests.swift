@@ -16,7 +16,7 @@ import Testing
     ]
 
     private static func applier(_ damaged: Set<Revision>, keepsChanges: Bool) throws -> Applier<MemoryKeyspace> {
-        var applier = Applier(space: MemoryKeyspace(), leases: LeaseBook(), keepsChanges: keepsChanges)
+        var applier = Applier(space: MemoryKeyspace(), leases: LeaseTable(), keepsChanges: keepsChanges)
         _ = try applier.apply(.put(PutOperation(key: [1], value: [1])))
         _ = applier.takeChanges()
         applier.space.damaged = damaged
@@ -54,14 +54,14 @@ import Testing
         let commands: [Command] = [.put(touch), .transaction(Transaction(comparisons: [comparison]))]
         for command in commands {
             var applier = try Self.applier([Revision(main: 2)], keepsChanges: false)
-            let refusal = #expect(throws: MVCCError.self) { _ = try applier.apply(command) }
-            #expect(refusal?.code == .damaged)
+            let error = #expect(throws: MVCCError.self) { _ = try applier.apply(command) }
+            #expect(error?.code == .damaged)
         }
     }
 
     /// A count of an older revision looks at what was changed since; if that can not be read, at every key.
     @Test func countsAreRight() throws {
-        var applier = Applier(space: MemoryKeyspace(), leases: LeaseBook())
+        var applier = Applier(space: MemoryKeyspace(), leases: LeaseTable())
         for key in 1...9 as ClosedRange<UInt8> { _ = try applier.apply(.put(PutOperation(key: [key], value: [key]))) }
         _ = try applier.apply(.delete(DeleteOperation(KeyRange(key: [3]))))
         _ = try applier.apply(.put(PutOperation(key: [4], value: [0])))

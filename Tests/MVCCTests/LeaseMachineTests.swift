@@ -102,7 +102,7 @@ import Testing
 
     @Test func checkpointsAreAppliedToLeasesThatAreThere() throws {
         let space = MemoryKeyspace()
-        var applier = Applier(space: space, leases: LeaseBook())
+        var applier = Applier(space: space, leases: LeaseTable())
         _ = try applier.apply(.grantLease(id: 1, timeToLive: 1_000))
         let command = Command.checkpointLeases([
             LeaseCheckpoint(id: 1, remaining: 600), LeaseCheckpoint(id: 2, remaining: 5),

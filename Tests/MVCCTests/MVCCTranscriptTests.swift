@@ -50,7 +50,7 @@ struct MVCCTranscriptTests {
 ///
 /// Every command passes through its form in the log, and where the engine has two ways to an answer, both are taken.
 private struct ScriptedStore {
-    private var applier = Applier(space: MemoryKeyspace(), leases: LeaseBook())
+    private var applier = Applier(space: MemoryKeyspace(), leases: LeaseTable())
     private var window = WatchWindow(currentRevision: 1, weightMax: .max, countMax: .max)
     private var sweep = Compaction(from: 0, to: 0)
     private var open: [(transaction: Transaction, isElse: Bool)] = []
@@ -90,9 +90,11 @@ private struct ScriptedStore {
         case "blocks": return ["\(try #require(self.space.counts).blockCount)"]
         case "records": return try self.records()
         case "leases":
-            let book = self.applier.leases
-            #expect(book.ids == self.space.leases.keys.sorted())
-            return book.ids.map { "lease \($0) left=\(book.remaining(of: $0)) keys=\(book.keys(of: $0).map(\.plain))" }
+            let table = self.applier.leases
+            #expect(table.ids == self.space.leases.keys.sorted())
+            return table.ids.map {
+                "lease \($0) left=\(table.remaining(of: $0)) keys=\(table.keys(of: $0).map(\.plain))"
+            }
         default: return try self.apply(Command(command))
         }
         return []
@@ -140,7 +142,7 @@ private struct ScriptedStore {
         case .leasesCheckpointed(let checkpoints): return checkpoints.map(\.text)
         case .alarmsChanged(let alarms): return alarms.map { "\($0.kind.name) of member \($0.member)" }
         case .authChanged: return ["auth revision \(self.applier.auth.revision)"]
-        case .authRefused(let refusal): return ["denied: \(refusal)"]
+        case .authRefused(let denial): return ["denied: \(denial)"]
         case .refused(let error): return ["refused, \(error.text)"]
         case .leaseGranted, .leaseRevoked, .memberSet, .downgradeSet, .authenticated: break
         }

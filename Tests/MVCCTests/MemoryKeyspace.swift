@@ -72,7 +72,7 @@ final class MemoryKeyspace: KeyspaceWriter {
 
     private(set) var authRecords: [AuthRecord] = []
     func setAuthRecord(_ record: AuthRecord) { self.authRecords.append(record) }
-    private(set) var alarms = AlarmBook()
+    private(set) var alarms = AlarmSet()
     func setDowngrade(_ target: String?) {}
-    func setAlarms(_ alarms: AlarmBook) { self.alarms = alarms }
+    func setAlarms(_ alarms: AlarmSet) { self.alarms = alarms }
 }

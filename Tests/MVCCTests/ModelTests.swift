@@ -65,7 +65,7 @@ import Testing
         var random = SeededGenerator(seed: UInt64(seed))
         var model = Model()
         let space = MemoryKeyspace()
-        var applier = Applier(space: space, leases: LeaseBook())
+        var applier = Applier(space: space, leases: LeaseTable())
         var changes: [ChangeEvent] = []
         for step in 0..<300 {
             switch Int.random(in: 0..<20, using: &random) {

@@ -3,7 +3,7 @@ import Testing
 
 @Suite struct TransactionTests {
     private func makeApplier() -> Applier<MemoryKeyspace> {
-        Applier(space: MemoryKeyspace(), leases: LeaseBook())
+        Applier(space: MemoryKeyspace(), leases: LeaseTable())
     }
 
     private func key(_ text: String) -> KeyRange { KeyRange(key: Array(text.utf8)) }

@@ -16,8 +16,8 @@ import Testing
     ]
 
     @Test func hasTheSameStateAndResultsAsAWatchedOne() throws {
-        var watched = Applier(space: MemoryKeyspace(), leases: LeaseBook())
-        var unwatched = Applier(space: MemoryKeyspace(), leases: LeaseBook(), keepsChanges: false)
+        var watched = Applier(space: MemoryKeyspace(), leases: LeaseTable())
+        var unwatched = Applier(space: MemoryKeyspace(), leases: LeaseTable(), keepsChanges: false)
         for command in Self.commands {
             let results = (try watched.apply(command), try unwatched.apply(command))
             #expect("\(results.0)" == "\(results.1)")
@@ -32,7 +32,7 @@ import Testing
     }
 
     @Test func keepsAValueThatIsNotWrittenAnew() throws {
-        var applier = Applier(space: MemoryKeyspace(), leases: LeaseBook(), keepsChanges: false)
+        var applier = Applier(space: MemoryKeyspace(), leases: LeaseTable(), keepsChanges: false)
         _ = try applier.apply(.put(PutOperation(key: [1], value: [7])))
         var touch = PutOperation(key: [1], value: [])
         touch.ignoresValue = true

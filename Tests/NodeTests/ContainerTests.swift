@@ -128,13 +128,13 @@ import Wire
             var config = runtime.containerConfig("c", "")
             config.command = ["/no/such/program"]
             let missing = try await runtime.createContainer(sandbox, pod, config)
-            let refusal = await #expect(throws: GRPCStatus.self) { try await runtime.startContainer(missing) }
+            let error = await #expect(throws: GRPCStatus.self) { try await runtime.startContainer(missing) }
             let end = try await runtime.status(missing)
             #expect(end.state == .containerExited)
             #expect(end.exitCode == 128)
             #expect(end.reason == "StartError")
             #expect(end.startedAt == 0)
-            #expect(end.message == refusal?.message)
+            #expect(end.message == error?.message)
             #expect(end.message.hasPrefix("failed to create containerd task: failed to create shim task: OCI runtime"))
             config.metadata.name = "d"
             config.command = ["/bin/sh"]

@@ -121,7 +121,7 @@ struct KubeletFixture {
     let cluster: Cluster
     let pods: PodManager
     let tools: PodTools
-    let pressure: NodePressureBoard
+    let pressure: NodePressureState
     let provider: StatsProvider
 
     var context: KubeletContext { self.tools.context }
@@ -176,12 +176,12 @@ struct KubeletFixture {
             pulls: try PullRecords(configuration),
             users: UserNamespaces(configuration)
         )
-        let pressure = NodePressureBoard()
+        let pressure = NodePressureState()
         let admission = PodAdmission(
             context: context,
             cluster: cluster,
             pressure: pressure,
-            shutdown: ShutdownBoard(),
+            shutdown: ShutdownState(),
             sysctls: SysctlAllowList(),
             resources: resources
         )

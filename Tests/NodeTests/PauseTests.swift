@@ -143,14 +143,14 @@ import Wire
             -> Response
         {
             try self.signal(process.pid, "STOP")
-            var refusal: GRPCStatus?
+            var failure: GRPCStatus?
             do {
                 let _: Response = try await runtime.client.call(method, request, timeout: .milliseconds(100))
             } catch let status as GRPCStatus {
-                refusal = status
+                failure = status
             }
             try self.signal(process.pid, "CONT")
-            #expect(refusal?.code == .deadlineExceeded)
+            #expect(failure?.code == .deadlineExceeded)
             return try await runtime.client.call(method, request)
         }
 

@@ -42,8 +42,8 @@ struct FilterTableTests {
         ]
         let table = Self.table(chains, drops: true)
         #expect(Self.edits(table) == [.insert(chain: "INPUT", index: 1)])
-        #expect(FirewallSurvey(tables: [table]).names == ["ufw"])
-        #expect(FirewallSurvey(tables: [table, table]).commands(opening: 6443, "tcp") == ["ufw allow 6443/tcp"])
+        #expect(FirewallSnapshot(tables: [table]).names == ["ufw"])
+        #expect(FirewallSnapshot(tables: [table, table]).commands(opening: 6443, "tcp") == ["ufw allow 6443/tcp"])
     }
 
     @Test func theRuleMovesOnlyForADenial() {
@@ -67,7 +67,9 @@ struct FilterTableTests {
         var table = Self.table(chains, name: "firewalld")
         #expect(Self.edits(table) == [.insert(chain: "IN_home", index: 1), .insert(chain: "IN_public", index: 0)])
         table.isOwned = true
-        #expect(FirewallSurvey(tables: [table]).gaps(cluster: "martlet").first?.contains("NftablesTableOwner") == true)
+        #expect(
+            FirewallSnapshot(tables: [table]).gaps(cluster: "martlet").first?.contains("NftablesTableOwner") == true
+        )
     }
 
     @Test func theAdministratorsGeneralDenialsStayInForce() {

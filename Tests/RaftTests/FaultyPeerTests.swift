@@ -90,8 +90,8 @@ struct FaultyPeerTests {
         let body: RaftMessage.Body = pick(
             fromLeader,
             fromLeader,
-            .voteRequest(lastIndex: index, lastTerm: term, isTrial: pick(true, false), isForced: pick(true, false)),
-            .voteResponse(granted: pick(true, true, false), isTrial: node.role == .preCandidate),
+            .voteRequest(lastIndex: index, lastTerm: term, isPreVote: pick(true, false), isForced: pick(true, false)),
+            .voteResponse(granted: pick(true, true, false), isPreVote: node.role == .preCandidate),
             .appendAccepted(matchIndex: index),
             .appendRejected(previousIndex: index, hintIndex: commit),
             .heartbeatResponse(round: near(1)),

@@ -155,10 +155,10 @@ import Testing
         let leader = try #require(cluster.leader)
         let learner = Membership(voters: Array(cluster.ids.prefix(3)), learners: [cluster.ids[3]])
         _ = try cluster.members[leader]?.node.propose(membership: learner, context: [])
-        #expect(throws: RaftRefusal(.changeUnderway)) {
+        #expect(throws: RaftRequestError(.changeUnderway)) {
             try cluster.members[leader]?.node.propose(membership: learner, context: [])
         }
-        #expect(throws: RaftRefusal(.invalid)) {
+        #expect(throws: RaftRequestError(.invalid)) {
             try cluster.members[leader]?.node.propose(membership: Membership(voters: []), context: [])
         }
         try cluster.run(ticks: 30)

@@ -62,8 +62,8 @@ final class ScriptedMember {
             default: throw command.notUnderstood
             }
             return []
-        } catch let refusal as RaftRefusal {
-            return ["refused: \(refusal.code)"]
+        } catch let error as RaftRequestError {
+            return ["refused: \(error.code)"]
         } catch let error as RaftError {
             return ["\(error.code): \(error.message)"]
         }
@@ -179,10 +179,10 @@ extension [LogEntry] {
 extension RaftMessage.Body {
     var text: String {
         switch self {
-        case .voteRequest(let index, let term, let isTrial, let isForced):
-            "\(isForced ? "forced " : "")\(isTrial ? "pre-vote" : "vote")? last \(index)@\(term)"
-        case .voteResponse(let granted, let isTrial):
-            "\(isTrial ? "pre-vote" : "vote") \(granted ? "granted" : "denied")"
+        case .voteRequest(let index, let term, let isPreVote, let isForced):
+            "\(isForced ? "forced " : "")\(isPreVote ? "pre-vote" : "vote")? last \(index)@\(term)"
+        case .voteResponse(let granted, let isPreVote):
+            "\(isPreVote ? "pre-vote" : "vote") \(granted ? "granted" : "denied")"
         case .append(let index, let term, let entries, let commit):
             "append \(entries.text) after \(index)@\(term), commit \(commit)"
         case .appendAccepted(let index): "accepted \(index)"

@@ -10,7 +10,7 @@ import Wire
 @Suite struct ClientNumberTests {
     @Test func anyGracePeriodCanBeWaitedFor() async {
         for seconds in [Int64.max, .max / 2, 1 << 40, 0, -1, .min] {
-            #expect(await ExitBoard().wait("c", for: .wished(seconds: seconds), unless: { true }))
+            #expect(await ExitWaiters().wait("c", for: .wished(seconds: seconds), unless: { true }))
         }
     }
 

@@ -36,7 +36,7 @@ struct SchedulerSettingsTests {
             "extenders[0].tlsConfig.caData: holds no PEM block"
         ),
     ])
-    func aFaultIsNamedWithFieldAndValue(fields: String, start: String) {
+    func aProblemIsNamedWithFieldAndValue(fields: String, start: String) {
         let error = #expect(throws: ConfigurationError.self) { try SchedulerSettings(fields: fields) }
         #expect(error?.description.prefix(start.count) == start[...])
     }

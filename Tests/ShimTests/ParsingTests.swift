@@ -120,13 +120,13 @@ import Wire
         #expect(OCIRuntime.inRuncsWords(message) == "unable to start container process: " + expected)
         #expect(OCIRuntime.inRuncsWords("open executable: Permission denied").hasSuffix("file: permission denied"))
         // This one is of crun 1.21.
-        let refusal = "the path `\(command)` exists but it is not executable: Operation not permitted"
-        #expect(OCIRuntime.inRuncsWords(refusal).hasSuffix("exec: \"\(command)\": permission denied"))
+        let errorText = "the path `\(command)` exists but it is not executable: Operation not permitted"
+        #expect(OCIRuntime.inRuncsWords(errorText).hasSuffix("exec: \"\(command)\": permission denied"))
         #expect(OCIRuntime.inRuncsWords("open `\(command)`: Is a directory") == "open `\(command)`: Is a directory")
     }
 
     /// Only what the OCI runtime itself refuses is the container's own fault, for which it is not made anew.
-    @Test func refusalsOfTheOCIRuntimeAreToldFromAccidents() {
+    @Test func rejectionsByTheOCIRuntimeAreToldFromAccidents() {
         func error(_ reason: String?, isDiskFull: Bool = false) -> TaskError {
             TaskError(ofOCIRuntime: "create", status: 1, said: reason, isDiskFull: isDiskFull)
         }

@@ -9,7 +9,7 @@ struct ChecksumTests {
     }
 
     /// Long inputs are summed in several lanes; single bytes are not.
-    @Test func aWholeHasTheSumOfItsBytesInTurn() {
+    @Test func aWholeHasTheSumOfItsBytesInOrder() {
         var generator = SeededGenerator(seed: 1)
         let bytes = (0..<2500).map { _ in UInt8.random(in: 0...255, using: &generator) }
         var sum: UInt32 = 0

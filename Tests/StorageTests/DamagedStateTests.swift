@@ -5,7 +5,7 @@ import Testing
 
 @testable import Storage
 
-/// What a state file says of damage, and what it mends itself.
+/// What a state file says of damage, and what it repairs itself.
 @Suite struct DamagedStateTests {
     private static let everything = KeyRange(key: [0], rangeEnd: [0])
 
@@ -18,7 +18,7 @@ import Testing
         do {
             let state = try StateFile(disk: disk)
             let change = try state.change()
-            var applier = Applier(space: change, leases: LeaseBook())
+            var applier = Applier(space: change, leases: LeaseTable())
             for number in 0..<330 {
                 let tail = number % 50 == 1 ? String(repeating: "x", count: 500) : ""
                 let key = Array("key-\(number % 300)\(tail)".utf8)
@@ -61,8 +61,8 @@ import Testing
                 let state = try StateFile(disk: disk)
                 try self.rewrite(state, state.trees.numbers) { $0[31] ^= 1 }
             }
-            let refusal = #expect(throws: StorageError.self) { _ = try StateFile(disk: disk) }
-            #expect(refusal?.isDamage == true)
+            let error = #expect(throws: StorageError.self) { _ = try StateFile(disk: disk) }
+            #expect(error?.isDamage == true)
             let state = try StateFile(disk: disk, trustsMemory: false)
             #expect(try state.view().numbers.applied.index == LogIndex(331))
             #expect(try state.view().range(RangeQuery(Self.everything)).values == values)
@@ -91,19 +91,19 @@ import Testing
             let zeros = [UInt8](repeating: 0, count: 90)
             try change.transaction.put(KeyspaceView.encode(revision), zeros, in: state.trees.records)
             try change.commit()
-            let refusal = #expect(throws: MVCCError.self) { _ = try state.view().value(of: key) }
-            #expect(refusal?.code == .damaged)
+            let error = #expect(throws: MVCCError.self) { _ = try state.view().value(of: key) }
+            #expect(error?.code == .damaged)
             let name = String(decoding: key, as: UTF8.self)
             let said = "the value of \"\(name)\" is damaged: overwrite or delete the key"
-            #expect(refusal?.message == "\(state.path): \(said)")
+            #expect(error?.message == "\(state.path): \(said)")
             #expect(try state.view().value(of: values[4].key) == values[4])
             #expect(state.damagedKeys() == [key])
-            let mending = try state.change()
-            var applier = Applier(space: mending, leases: LeaseBook())
+            let repair = try state.change()
+            var applier = Applier(space: repair, leases: LeaseTable())
             _ = try applier.apply(.put(PutOperation(key: key, value: [1])))
-            var compaction = Compaction(from: 0, to: mending.currentRevision)
-            while try compaction.step(in: mending, records: 1_000) {}
-            try mending.commit()
+            var compaction = Compaction(from: 0, to: repair.currentRevision)
+            while try compaction.step(in: repair, records: 1_000) {}
+            try repair.commit()
             #expect(try state.view().value(of: key)?.value == [1])
             #expect(state.damagedKeys().isEmpty && state.damage.findings.isEmpty)
         }
@@ -178,9 +178,9 @@ import Testing
             let whole = try Data(contentsOf: URL(fileURLWithPath: path))
             try whole.prefix(size ?? whole.count / 2).write(to: URL(fileURLWithPath: path))
             #expect(throws: StorageError.self) { _ = try StateFile.examineCopy(at: path) }
-            let refusal = #expect(throws: StorageError.self) { _ = try StateFile(disk: disk) }
-            #expect(refusal?.code == .corrupt)
-            #expect(refusal?.message.hasPrefix(path) == true, "\(refusal?.message ?? "")")
+            let error = #expect(throws: StorageError.self) { _ = try StateFile(disk: disk) }
+            #expect(error?.code == .corrupt)
+            #expect(error?.message.hasPrefix(path) == true, "\(error?.message ?? "")")
         }
     }
 

@@ -72,8 +72,8 @@ import Testing
         let change = try Self.makeChange()
         let record = RevisionRecord(previous: nil, isTombstone: true, keyValue: KeyValue(key: [1], modRevision: 6))
         try change.append(record, at: Revision(main: 6))
-        let refusal = #expect(throws: MVCCError.self) { try change.append(record, at: Revision(main: 6)) }
-        #expect(refusal?.code == .corrupt)
+        let error = #expect(throws: MVCCError.self) { try change.append(record, at: Revision(main: 6)) }
+        #expect(error?.code == .corrupt)
     }
 
     @Test func aSnapshotThatIsNotWhatItsSenderSaysChangesNothing() throws {

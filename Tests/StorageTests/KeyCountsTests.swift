@@ -73,7 +73,7 @@ import Testing
         let state = try StateFile(disk: PosixDisk(path: self.path))
         for round in 1...LongTests.size(10, long: 20) {
             let change = try state.change()
-            var applier = Applier(space: change, leases: LeaseBook())
+            var applier = Applier(space: change, leases: LeaseTable())
             for _ in 0..<Int.random(in: 1...150, using: &random) { try self.change(&applier, keyMax, &random) }
             // Within a transaction the counts are those of what it has done so far.
             try self.compare(change, keyMax, &random)
@@ -97,7 +97,7 @@ import Testing
         let state = try StateFile(disk: PosixDisk(path: self.path))
         func put(_ number: Int) throws {
             let change = try state.change()
-            var applier = Applier(space: change, leases: LeaseBook())
+            var applier = Applier(space: change, leases: LeaseTable())
             _ = try applier.apply(.put(PutOperation(key: self.key(number), value: [])))
             try change.commit()
         }
@@ -116,7 +116,7 @@ import Testing
         defer { try? FileManager.default.removeItem(atPath: self.path) }
         let state = try StateFile(disk: PosixDisk(path: self.path))
         let change = try state.change()
-        var applier = Applier(space: change, leases: LeaseBook())
+        var applier = Applier(space: change, leases: LeaseTable())
         for number in 0..<3_000 { _ = try applier.apply(.put(PutOperation(key: self.key(number), value: []))) }
         #expect(try #require(change.counts).blockCount >= 3_000 / 256)
         _ = try applier.apply(.delete(DeleteOperation(KeyRange(key: [0], rangeEnd: [0]))))

@@ -64,8 +64,8 @@ import Testing
     @Test func aBlockThatCanNotBeReadIsDamage() throws {
         let names = try self.write()
         self.disk.breakBlock(of: names[1], at: 5_000)
-        let refusal = #expect(throws: StorageError.self) { _ = try WriteAheadLog.open(self.disk) }
-        #expect(refusal?.isDamage == true)
+        let error = #expect(throws: StorageError.self) { _ = try WriteAheadLog.open(self.disk) }
+        #expect(error?.isDamage == true)
         // The segment has 13 to 24, the block the last ones of these.
         #expect(try self.salvage(after: 24) == self.entries(25...40))
         let found = try self.salvage(after: 0)

@@ -85,7 +85,7 @@ final class SimulatedDisk: Disk {
     }
 
     /// Ends that.
-    func mendSyncs() {
+    func repairSyncs() {
         self.state.withLock { $0.failsSyncs = false }
     }
 

@@ -15,7 +15,7 @@ import Testing
     private func write(_ state: StateFile, _ range: Range<Int>, _ random: inout SeededGenerator) throws {
         for number in range {
             let change = try state.change()
-            var applier = Applier(space: change, leases: LeaseBook())
+            var applier = Applier(space: change, leases: LeaseTable())
             let size = Int.random(in: 0..<6000, using: &random)
             let key = Array("key-\(number % 23)".utf8)
             let value = Array(repeating: UInt8(number & 255), count: size)

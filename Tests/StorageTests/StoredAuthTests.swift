@@ -13,7 +13,7 @@ import Testing
 
     private func apply(_ changes: [AuthChange], to state: StateFile) throws {
         let change = try state.change()
-        var applier = Applier(space: change, leases: LeaseBook(), auth: try change.auth())
+        var applier = Applier(space: change, leases: LeaseTable(), auth: try change.auth())
         for change in changes {
             guard case .authChanged = try applier.apply(.auth(change)) else {
                 throw MVCCError(.corrupt, "\(change) was refused")
@@ -23,7 +23,7 @@ import Testing
         try change.commit()
     }
 
-    private func expectSame(_ left: AuthBook, _ right: AuthBook) {
+    private func expectSame(_ left: AuthTable, _ right: AuthTable) {
         #expect(left.isEnabled == right.isEnabled)
         #expect(left.revision == right.revision)
         #expect(left.userNames == right.userNames)
@@ -43,14 +43,14 @@ import Testing
     @Test func aNewStateHasNoUsers() throws {
         let path = self.path()
         defer { try? FileManager.default.removeItem(atPath: path) }
-        let book = try self.open(path).view().auth()
-        self.expectSame(book, AuthBook())
+        let table = try self.open(path).view().auth()
+        self.expectSame(table, AuthTable())
     }
 
     @Test func keepsUsersAndRoles() throws {
         let path = self.path()
         defer { try? FileManager.default.removeItem(atPath: path) }
-        var expected = AuthBook()
+        var expected = AuthTable()
         for change in Self.changes { _ = try expected.apply(change) }
         do {
             let state = try self.open(path)

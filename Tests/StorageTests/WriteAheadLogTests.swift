@@ -72,13 +72,13 @@ import Testing
         try log.append(hardState: state, entries: [], mustSync: false)
         self.disk.isFull = true
         var index: UInt64 = 1
-        let refusal = #expect(throws: StorageError.self) {
+        let error = #expect(throws: StorageError.self) {
             while index < 100 {
                 try log.append(hardState: nil, entries: [self.entry(index, size: 600)], mustSync: true)
                 index += 1
             }
         }
-        #expect(refusal?.code == .full)
+        #expect(error?.code == .full)
         #expect(index > 5)
         #expect(self.disk.names().count == 1, "what was begun is given back")
         self.disk.isFull = false
@@ -137,7 +137,7 @@ import Testing
             let lost = self.makeGroup(after: acknowledged.count, &random)
             #expect(throws: StorageError.self) { try log.append(hardState: nil, entries: lost, mustSync: true) }
             self.disk.crash(&random)
-            self.disk.mendSyncs()
+            self.disk.repairSyncs()
             let found = try self.open(UInt64(seed)).contents.entries
             #expect(found == acknowledged || found == acknowledged + lost)
             acknowledged = found
@@ -159,7 +159,7 @@ import Testing
         #expect(throws: StorageError.self) {
             try log.append(hardState: nil, entries: [self.entry(2, size: 2_000)], mustSync: true)
         }
-        self.disk.mendSyncs()
+        self.disk.repairSyncs()
         let found = try self.open().contents.entries
         #expect(found == [self.entry(1), self.entry(2, size: 2_000)])
         self.disk.crash(&generator)

@@ -46,7 +46,7 @@ import Testing
         #expect(simulation.truth.violation == nil)
         // It lapses in the end all the same.
         simulation.pass(.seconds(4))
-        #expect(simulation.truth.value(of: LeaseLedger.key(7, 0), at: simulation.truth.currentRevision) == nil)
+        #expect(simulation.truth.value(of: LeaseChecker.key(7, 0), at: simulation.truth.currentRevision) == nil)
         #expect(simulation.truth.violation == nil)
     }
 
@@ -63,7 +63,7 @@ import Testing
         _ = try Self.renew(7, on: old, simulation)
         simulation.pass(.seconds(12))
         #expect(simulation.truth.violation == nil)
-        #expect(simulation.truth.value(of: LeaseLedger.key(7, 0), at: simulation.truth.currentRevision) == nil)
+        #expect(simulation.truth.value(of: LeaseChecker.key(7, 0), at: simulation.truth.currentRevision) == nil)
     }
 
     /// A renewal takes a checkpoint back for the next leader. What waits for the end of a transfer of leadership must

@@ -2,7 +2,7 @@ import Raft
 
 @testable import Store
 
-/// Does harm to a simulated cluster, and mends it again.
+/// Does harm to a simulated cluster, and repairs it again.
 // SAFETY: used by the simulation's one thread.
 final class Nemesis: @unchecked Sendable {
     private let simulation: Simulation
@@ -86,7 +86,7 @@ final class Nemesis: @unchecked Sendable {
     private func transfer(to target: NodeID) {
         guard let leader = self.simulation.leader?.serving?.member else { return }
         self.scheduler.start {
-            // Refusals and failures are fine: all that counts is what clients see.
+            // Rejections and failures are fine: all that counts is what clients see.
             _ = try? await leader.transferLeadership(to: target)
         }
     }

@@ -66,11 +66,11 @@ enum PlantedBug: String, CaseIterable {
         switch self {
         case .votesForAll:
             simulation.network.alter = { message in
-                guard case .voteResponse(false, let isTrial) = message.body else { return [message] }
+                guard case .voteResponse(false, let isPreVote) = message.body else { return [message] }
                 var altered = message
-                altered.body = .voteResponse(granted: true, isTrial: isTrial)
+                altered.body = .voteResponse(granted: true, isPreVote: isPreVote)
                 // A pre-vote is denied with the voter's term, but granted with the one to come.
-                if isTrial { altered.term = message.term.next }
+                if isPreVote { altered.term = message.term.next }
                 return [altered]
             }
         case .countsWhatWasOnlySent:

@@ -110,7 +110,7 @@ extension Simulation {
         let applied = self.serving.allSatisfy {
             $0.now?.status.appliedIndex == leader.status.commitIndex && $0.now?.status.isDiskFull == false
         }
-        let prefix = KeyRange(key: LeaseLedger.prefix, rangeEnd: Array("/l0".utf8))
+        let prefix = KeyRange(key: LeaseChecker.prefix, rangeEnd: Array("/l0".utf8))
         return applied && self.serving.count == self.present.count
             && self.truth.values(in: prefix, at: revision).isEmpty
     }
@@ -146,10 +146,10 @@ extension Simulation {
         guard let leader = self.leader?.serving?.member else { return self.truth.violate("nobody leads in the end") }
         let revision = self.truth.currentRevision
         let known = self.truth.values(in: Truth.everything, at: revision).map { StoredValue($0) }
-        let hasLeases = known.contains { $0.key.starts(with: LeaseLedger.prefix) }
+        let hasLeases = known.contains { $0.key.starts(with: LeaseChecker.prefix) }
         self.truth.expect(!hasLeases, "leases are left, long after their time")
         var hashes: Set<UInt32> = []
-        for member in leader.book.members {
+        for member in leader.memberTable.members {
             // One that was added at the very end never came to run.
             guard let machine = self.machines[NodeID(member.id)] else { continue }
             guard let incarnation = machine.serving else {

@@ -15,7 +15,7 @@ final class Simulation: @unchecked Sendable {
     let plan: SimulationPlan
     let scheduler: SimulatedScheduler
     let truth = Truth()
-    let leases: LeaseLedger
+    let leases: LeaseChecker
     private(set) var machines: [NodeID: Machine] = [:]
     /// The same machines, in the order of their IDs. Each step of the simulation goes through them.
     private var ordered: [Machine] = []
@@ -44,7 +44,7 @@ final class Simulation: @unchecked Sendable {
         self.seed = seed
         self.plan = plan
         self.scheduler = SimulatedScheduler(seed: seed, keepsTrace: keepsTrace)
-        self.leases = LeaseLedger(self.truth, self.scheduler, plan)
+        self.leases = LeaseChecker(self.truth, self.scheduler, plan)
         let base = FileManager.default.fileExists(atPath: "/dev/shm") ? "/dev/shm" : NSTemporaryDirectory()
         self.root = "\(base)/martlet-simulation-\(UUID().uuidString)"
         self.network = SimulatedNetwork(self.scheduler) { _ in nil }

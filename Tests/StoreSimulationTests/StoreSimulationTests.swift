@@ -88,8 +88,8 @@ import Testing
         plan.faultEvery = .milliseconds(700)
         let outcome = try Simulation.run(seed: seed, plan: plan)
         #expect(outcome.violation == nil, "seed \(seed)")
-        let refusals = outcome.counts.filter { $0.key.hasSuffix("errors: noSpace") }
-        #expect(!refusals.isEmpty, "seed \(seed): \(outcome.counts)")
+        let rejections = outcome.counts.filter { $0.key.hasSuffix("errors: noSpace") }
+        #expect(!rejections.isEmpty, "seed \(seed): \(outcome.counts)")
         #expect(outcome.counts["members stopped"] == nil, "seed \(seed)")
     }
 
@@ -110,7 +110,7 @@ import Testing
             simulation.turnOff(survivor, powerCut: powerCut)
             #expect(try simulation.awaitLeader() === survivor)
             try simulation.put("/k/0", value, on: survivor)
-            #expect(survivor.serving?.member.book.members.count == 1)
+            #expect(survivor.serving?.member.memberTable.members.count == 1)
         }
         #expect(simulation.truth.violation == nil)
     }

@@ -7,7 +7,7 @@ struct PlainAnswer: Sendable {
 
     var status: Int
     var type: String
-    /// The methods that a refusal names.
+    /// The methods that a rejection names.
     var allowed: String
     var text: String
 

@@ -54,21 +54,21 @@ struct StoreClusterTests {
 
     @Test func survivesTheLeadersDeathWithoutLosingAWrite() async throws {
         try await StoreCluster(3).running { cluster in
-            let ledger = WriteLedger()
+            let writes = AcknowledgedWrites()
             let leader = try await cluster.leader()
             let others = cluster.members.filter { $0 !== leader }
-            try await ledger.keepWriting(to: cluster.members) {
-                try await ledger.wait(for: LongTests.size(50, long: 300))
+            try await writes.keepWriting(to: cluster.members) {
+                try await writes.wait(for: LongTests.size(50, long: 300))
                 try await leader.kill()
                 let killed = ContinuousClock.now
-                let before = ledger.count
-                try await ledger.wait(for: before + 100)
+                let before = writes.count
+                try await writes.wait(for: before + 100)
                 print("writes resumed, and 100 were made, within \(ContinuousClock.now - killed)")
                 try cluster.start(leader)
                 try await cluster.waitUntilServing(leader)
-                try await ledger.wait(for: ledger.count + LongTests.size(50, long: 500))
+                try await writes.wait(for: writes.count + LongTests.size(50, long: 500))
             }
-            for member in others + [leader] { try await ledger.check(member) }
+            for member in others + [leader] { try await writes.check(member) }
         }
     }
 
@@ -87,10 +87,10 @@ struct StoreClusterTests {
 
     @Test func growsAndShrinksUnderLoad() async throws {
         try await StoreCluster(3).running { cluster in
-            let ledger = WriteLedger()
+            let writes = AcknowledgedWrites()
             var left: StoreCluster.Member?
-            try await ledger.keepWriting(to: cluster.members) {
-                try await ledger.wait(for: LongTests.size(50, long: 200))
+            try await writes.keepWriting(to: cluster.members) {
+                try await writes.wait(for: LongTests.size(50, long: 200))
                 let joining = try cluster.makeJoining(name: "m4")
                 let added = try await cluster.etcdctl().run(
                     "member",
@@ -120,10 +120,10 @@ struct StoreClusterTests {
                 #expect(removed.status == 0, "\(removed.errors)")
                 try await leaving.wait()
                 left = leaving
-                let before = ledger.count
-                try await ledger.wait(for: before + 100)
+                let before = writes.count
+                try await writes.wait(for: before + 100)
             }
-            for member in cluster.members where member !== left { try await ledger.check(member) }
+            for member in cluster.members where member !== left { try await writes.check(member) }
         }
     }
 

@@ -42,8 +42,8 @@ package struct ExtremeObjects {
             var object = try decoder.decode(json, as: definition.schema)
             if definition.isNamespaced { ObjectMetadata.update(&object) { $0.namespace = "default" } }
             Defaults.apply(to: &object)
-            let faults = decoder.unknownFields + Self.errors(of: object).map(\.description)
-            guard faults.isEmpty else { throw Transcript.Failure("\(kind): \(faults)") }
+            let problems = decoder.unknownFields + Self.errors(of: object).map(\.description)
+            guard problems.isEmpty else { throw Transcript.Failure("\(kind): \(problems)") }
             return object
         }
     }

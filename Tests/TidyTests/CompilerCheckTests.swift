@@ -12,11 +12,11 @@ struct CompilerCheckTests {
                 && "$work/check"
         """
 
-    private static var hasFaultyCompiler: Bool {
+    private static var hasBuggyCompiler: Bool {
         (try? SourceTree.run("swiftc", ["--version"]))?.output.contains(/6\.3\.1 .*\nTarget: x86_64/) == true
     }
 
-    @Test(.enabled(if: Self.hasFaultyCompiler, "needs Swift 6.3.1 on x86-64, which is known to drop stores"))
+    @Test(.enabled(if: Self.hasBuggyCompiler, "needs Swift 6.3.1 on x86-64, which is known to drop stores"))
     func aBuildWithoutTheWorkaroundIsRefused() throws {
         let output = try SourceTree.run("sh", ["-c", Self.script]).output
         #expect(output.hasPrefix("this program was compiled wrongly"))

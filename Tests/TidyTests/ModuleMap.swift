@@ -59,9 +59,9 @@ enum ModuleMap {
     }()
 
     /// Says why `target` may not import `module`; nil when it may.
-    static func objection(to module: String, in target: String) -> String? {
+    static func violation(importing module: String, in target: String) -> String? {
         guard let here = Self.places[target] else { return "\(target) is not in the module map" }
-        if let objection = Self.objection(toForeign: module, in: target, layer: here.layer) { return objection }
+        if let violation = Self.violation(importingForeign: module, in: target, layer: here.layer) { return violation }
         guard let there = Self.places[module] else { return nil }
         if there.layer < here.layer { return nil }
         if there.layer == here.layer, [1, 2, 3, 4, 6].contains(here.layer), there.column < here.column { return nil }
@@ -70,7 +70,7 @@ enum ModuleMap {
 
     /// Nobody imports Foundation beyond its essentials: the rest brings 40 MB of ICU. Of NIO, layers 1 and 2 import
     /// only `ByteBuffer`'s module, and the shim nothing.
-    private static func objection(toForeign module: String, in target: String, layer: Int) -> String? {
+    private static func violation(importingForeign module: String, in target: String, layer: Int) -> String? {
         let isPure = (1...2).contains(layer)
         if module.contains("Foundation"), module != "FoundationEssentials" {
             return "\(target) imports \(module)"

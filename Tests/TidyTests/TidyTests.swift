@@ -43,13 +43,13 @@ struct TidyTests {
     }
 
     @Test func importsPointDown() {
-        let objections = SourceTree.sources.flatMap { file in
+        let violations = SourceTree.sources.flatMap { file in
             file.code.compactMap { number, text -> String? in
                 guard let module = Self.importedModule(text) else { return nil }
-                return ModuleMap.objection(to: module, in: file.target).map { "\(file.path):\(number): \($0)" }
+                return ModuleMap.violation(importing: module, in: file.target).map { "\(file.path):\(number): \($0)" }
             }
         }
-        #expect(objections.isEmpty, "\(objections.joined(separator: "\n"))")
+        #expect(violations.isEmpty, "\(violations.joined(separator: "\n"))")
     }
 
     /// A dependency that nobody imports makes its target wait for it, and be built anew whenever it changes.
@@ -81,18 +81,18 @@ struct TidyTests {
         }
     }
 
-    @Test func objectionsAreRaised() {
-        #expect(ModuleMap.objection(to: "Store", in: "Raft") != nil)
-        #expect(ModuleMap.objection(to: "Kubelet", in: "Runtime") != nil)
-        #expect(ModuleMap.objection(to: "Raft", in: "HTTP2") != nil)
-        #expect(ModuleMap.objection(to: "Foundation", in: "Wire") != nil)
-        #expect(ModuleMap.objection(to: "Foundation", in: "Node") != nil)
-        #expect(ModuleMap.objection(to: "FoundationEssentials", in: "Node") == nil)
-        #expect(ModuleMap.objection(to: "MartletCommands", in: "Node") != nil)
-        #expect(ModuleMap.objection(to: "NIOCore", in: "Shim") != nil)
-        #expect(ModuleMap.objection(to: "Core", in: "Raft") == nil)
-        #expect(ModuleMap.objection(to: "Wire", in: "KubernetesAPI") == nil)
-        #expect(ModuleMap.objection(to: "NIOCore", in: "HTTP2") == nil)
+    @Test func violationsAreFound() {
+        #expect(ModuleMap.violation(importing: "Store", in: "Raft") != nil)
+        #expect(ModuleMap.violation(importing: "Kubelet", in: "Runtime") != nil)
+        #expect(ModuleMap.violation(importing: "Raft", in: "HTTP2") != nil)
+        #expect(ModuleMap.violation(importing: "Foundation", in: "Wire") != nil)
+        #expect(ModuleMap.violation(importing: "Foundation", in: "Node") != nil)
+        #expect(ModuleMap.violation(importing: "FoundationEssentials", in: "Node") == nil)
+        #expect(ModuleMap.violation(importing: "MartletCommands", in: "Node") != nil)
+        #expect(ModuleMap.violation(importing: "NIOCore", in: "Shim") != nil)
+        #expect(ModuleMap.violation(importing: "Core", in: "Raft") == nil)
+        #expect(ModuleMap.violation(importing: "Wire", in: "KubernetesAPI") == nil)
+        #expect(ModuleMap.violation(importing: "NIOCore", in: "HTTP2") == nil)
     }
 
     @Test func filesAndLinesAreShort() {

@@ -45,9 +45,9 @@ struct CrossingTests {
 
     /// The other nodes of a restored cluster come back later than its control plane.
     @Test func goingBackHoldsForANodeThatReturnsLater() throws {
-        let revived = Self.move + [.deleteClaim, .reclaim, .undo, .disconnect(node: 1)]
+        let recovered = Self.move + [.deleteClaim, .reclaim, .undo, .disconnect(node: 1)]
         let restore: [Event] = [.restoreStore, .restoreVolume(node: 0, isChosen: true), .settle, .reconnect]
-        #expect(try Self.disks(after: revived + restore) == [["live 1"], ["replaced-0 2"]])
+        #expect(try Self.disks(after: recovered + restore) == [["live 1"], ["replaced-0 2"]])
     }
 
     @Test func aBackupWaitsUntilAllNodesHaveAnswered() throws {
@@ -74,7 +74,7 @@ struct CrossingTests {
     }
 
     /// A tenant names another's deleted volume, and a compromised node says that it has moved to where that is kept.
-    @Test func aRevivedVolumeDoesNotLeadToAnotherOwnersCopy() {
+    @Test func aRecoveredVolumeDoesNotLeadToAnotherOwnersCopy() {
         var binding = VolumeBinding(node: "compromised")
         binding.owner = VolumeOwner(claim: "shop/data", tenant: "second")
         var departed = VolumeCopy(volume: "v", place: .moved, generation: 1)
@@ -90,7 +90,7 @@ struct CrossingTests {
         #expect(step(ifKeptFor: "second") != nil)
     }
 
-    /// A person has revived the volume in a namespace that was made anew, and moved it. Then the store is restored.
+    /// A person has recovered the volume in a namespace that was made anew, and moved it. Then the store is restored.
     @Test func aBackupDoesNotTakeThePlaceOfAnotherOwnersNewerCopy() {
         var binding = VolumeBinding(node: "former", generation: 2)
         binding.owner = VolumeOwner(claim: "shop/data", tenant: "first")
@@ -113,6 +113,6 @@ struct CrossingTests {
         let state = try #require(try Self.world(after: events).state)
         #expect(state.binding.node == "0" && state.decide().condition == .undecided)
         #expect(state.candidates.filter(state.isNewest).map(\.name) == ["1/live/v"])
-        #expect(try Self.disks(after: events + [.revive(node: 1, place: .live)]) == [["restored 1"], ["live 2"]])
+        #expect(try Self.disks(after: events + [.recover(node: 1, place: .live)]) == [["restored 1"], ["live 2"]])
     }
 }

@@ -28,7 +28,7 @@ struct VolumeWorld: Hashable {
         case seal, copy(to: Int), depart, killMove
         case backUp, restoreStore
         case restoreVolume(node: Int, isChosen: Bool)
-        case revive(node: Int, place: CopyPlace)
+        case recover(node: Int, place: CopyPlace)
         case loseDisk(node: Int), disconnect(node: Int), reconnect
         /// The reconciler asks the nodes, and decides. Anything may happen before it takes the step.
         case decide
@@ -84,7 +84,7 @@ struct VolumeWorld: Hashable {
         for node in self.disks.indices {
             events += [.endPod(node: node), .expire(node: node), .copy(to: node), .loseDisk(node: node)]
             events += [.disconnect(node: node)] + [false, true].map { .restoreVolume(node: node, isChosen: $0) }
-            events += self.copies(on: node).map { .revive(node: node, place: $0.place) }
+            events += self.copies(on: node).map { .recover(node: node, place: $0.place) }
         }
         return events
     }
@@ -106,7 +106,7 @@ struct VolumeWorld: Hashable {
         case .backUp: self.backUp()
         case .restoreStore: self.restoreStore()
         case .restoreVolume(let node, let isChosen): self.restoreVolume(on: node, isChosen: isChosen)
-        case .revive(let node, let place): self.revive(place, on: node)
+        case .recover(let node, let place): self.recover(place, on: node)
         case .loseDisk(let node): self.loseDisk(of: node)
         case .disconnect(let node): self.silentNode = self.silentNode ?? node
         case .reconnect: self.silentNode = nil
@@ -253,12 +253,12 @@ struct VolumeWorld: Hashable {
         self.disks[node].append(saved)
     }
 
-    private mutating func revive(_ place: CopyPlace, on node: Int) {
+    private mutating func recover(_ place: CopyPlace, on node: Int) {
         guard self.silentNode != node, let copy = self.copies(on: node)[place], copy.hasData,
             !self.all.contains(where: \.copy.isInUse)
         else { return }
         self.binding = self.binding ?? VolumeBinding(node: "\(node)")
-        self.binding = self.state?.binding(reviving: PlacedCopy(copy, on: "\(node)"))
+        self.binding = self.state?.binding(recovering: PlacedCopy(copy, on: "\(node)"))
         self.giveUpAll()
     }
 

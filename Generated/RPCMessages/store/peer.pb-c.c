@@ -1011,12 +1011,12 @@ static const ProtobufCFieldDescriptor martlet__store__vote_request__field_descri
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
   {
-    "trial",
+    "pre_vote",
     3,
     PROTOBUF_C_LABEL_OPTIONAL,
     PROTOBUF_C_TYPE_BOOL,
-    offsetof(Martlet__Store__VoteRequest, has_trial),
-    offsetof(Martlet__Store__VoteRequest, trial),
+    offsetof(Martlet__Store__VoteRequest, has_pre_vote),
+    offsetof(Martlet__Store__VoteRequest, pre_vote),
     NULL,
     NULL,
     0,             /* flags */
@@ -1038,8 +1038,8 @@ static const ProtobufCFieldDescriptor martlet__store__vote_request__field_descri
 static const unsigned martlet__store__vote_request__field_indices_by_name[] = {
   0,   /* field[0] = last_index */
   1,   /* field[1] = last_term */
+  2,   /* field[2] = pre_vote */
   3,   /* field[3] = transfer */
-  2,   /* field[2] = trial */
 };
 static const ProtobufCIntRange martlet__store__vote_request__number_ranges[1 + 1] =
 {
@@ -1076,12 +1076,12 @@ static const ProtobufCFieldDescriptor martlet__store__vote_response__field_descr
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
   {
-    "trial",
+    "pre_vote",
     2,
     PROTOBUF_C_LABEL_OPTIONAL,
     PROTOBUF_C_TYPE_BOOL,
-    offsetof(Martlet__Store__VoteResponse, has_trial),
-    offsetof(Martlet__Store__VoteResponse, trial),
+    offsetof(Martlet__Store__VoteResponse, has_pre_vote),
+    offsetof(Martlet__Store__VoteResponse, pre_vote),
     NULL,
     NULL,
     0,             /* flags */
@@ -1090,7 +1090,7 @@ static const ProtobufCFieldDescriptor martlet__store__vote_response__field_descr
 };
 static const unsigned martlet__store__vote_response__field_indices_by_name[] = {
   0,   /* field[0] = granted */
-  1,   /* field[1] = trial */
+  1,   /* field[1] = pre_vote */
 };
 static const ProtobufCIntRange martlet__store__vote_response__number_ranges[1 + 1] =
 {

@@ -72,10 +72,10 @@ struct  Martlet__Store__VoteRequest
   protobuf_c_boolean has_last_term;
   uint64_t last_term;
   /*
-   * Whether an election could be won, without starting one.
+   * A pre-vote asks whether an election could be won, without starting one.
    */
-  protobuf_c_boolean has_trial;
-  protobuf_c_boolean trial;
+  protobuf_c_boolean has_pre_vote;
+  protobuf_c_boolean pre_vote;
   /*
    * The leader itself asked for this election.
    */
@@ -92,8 +92,8 @@ struct  Martlet__Store__VoteResponse
   ProtobufCMessage base;
   protobuf_c_boolean has_granted;
   protobuf_c_boolean granted;
-  protobuf_c_boolean has_trial;
-  protobuf_c_boolean trial;
+  protobuf_c_boolean has_pre_vote;
+  protobuf_c_boolean pre_vote;
 };
 #define MARTLET__STORE__VOTE_RESPONSE__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&martlet__store__vote_response__descriptor) \

@@ -41,8 +41,8 @@ extension StorePeer {
             get { self.underlying[2] }
             set { self.underlying[2] = newValue }
         }
-        /// Whether an election could be won, without starting one.
-        package var trial: Bool {
+        /// A pre-vote asks whether an election could be won, without starting one.
+        package var preVote: Bool {
             get { self.underlying[3] }
             set { self.underlying[3] = newValue }
         }
@@ -62,7 +62,7 @@ extension StorePeer {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
-        package var trial: Bool {
+        package var preVote: Bool {
             get { self.underlying[2] }
             set { self.underlying[2] = newValue }
         }

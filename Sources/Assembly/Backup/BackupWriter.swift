@@ -162,7 +162,7 @@ package struct BackupWriter {
                 continue
             }
             names += "\(name)\n"
-            warnings += TreePacker.Remark.allCases.filter(remarks.contains).map { "the volume \(id) \(Self.text($0))" }
+            warnings += TreePacker.Warning.allCases.filter(remarks.contains).map { "the volume \(id) \(Self.text($0))" }
         }
         try packer.finish()
         try flush()
@@ -170,7 +170,7 @@ package struct BackupWriter {
         return warnings
     }
 
-    private static func text(_ remark: TreePacker.Remark) -> String {
+    private static func text(_ remark: TreePacker.Warning) -> String {
         switch remark {
         case .longPaths: "has paths of 4000 bytes or more, which were left out"
         case .hugeFiles: "has files of more than 1 PiB, which were left out"

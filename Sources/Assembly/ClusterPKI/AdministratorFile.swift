@@ -39,7 +39,7 @@ package struct AdministratorFile: Sendable {
     package func write(port: Int, authorityPEM: String, pair: KeyPair) throws {
         let own = Kubeconfig(
             clusterName: Self.clusterName,
-            cluster: .init(server: "https://127.0.0.1:\(port)", certificateAuthorityPEM: authorityPEM),
+            cluster: .init(server: "https://127.0.0.1:\(port)", caPEM: authorityPEM),
             userName: Self.userName,
             user: .init(clientCertificatePEM: pair.certificatePEM, clientKeyPEM: pair.privateKeyPEM)
         )
@@ -63,7 +63,7 @@ package struct AdministratorFile: Sendable {
             return .nothing
         }
         let authority = (try? KeyFile.read(certificatePath)) ?? nil
-        guard authority == nil || cluster.certificateAuthorityPEM == authority else { return .nothing }
+        guard authority == nil || cluster.caPEM == authority else { return .nothing }
         return file.clusters.count == 1 ? .all : .part
     }
 }

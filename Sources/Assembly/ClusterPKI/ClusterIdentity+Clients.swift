@@ -25,7 +25,7 @@ extension ClusterIdentity {
     package func writeKubeconfig() throws {
         let bundle = self.authority.certificatePEM
         let pair = self.certificate(.administrator).pair
-        guard Deputy.current == nil else {
+        guard PrivilegedHelper.current == nil else {
             try DeputyTask.saveKubeconfig.run(with: [bundle, pair.certificatePEM, pair.privateKeyPEM])
             return
         }

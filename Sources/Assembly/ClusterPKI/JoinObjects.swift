@@ -53,7 +53,7 @@ package struct JoinObjects: Sendable {
 
     private func configMaps() throws -> [CoreV1.ConfigMap] {
         var kubeconfig = Kubeconfig()
-        kubeconfig.clusters[""] = .init(server: self.endpoint.url, certificateAuthorityPEM: self.authorityPEM)
+        kubeconfig.clusters[""] = .init(server: self.endpoint.url, caPEM: self.authorityPEM)
         let shared = SharedConfiguration(self.options, authorityPEM: self.authorityPEM).data
         let info = BootstrapSigner.clusterInfo
         return [

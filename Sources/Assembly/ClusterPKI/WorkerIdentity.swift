@@ -28,7 +28,7 @@ package struct WorkerIdentity: Sendable {
         let path = "\(self.layout.pki)/bootstrap-kubelet.conf"
         try Files.makeRestricted(self.layout.pki)
         defer { try? Files.remove(path) }
-        let cluster = Kubeconfig.Cluster(server: endpoint.url, certificateAuthorityPEM: authorityPEM)
+        let cluster = Kubeconfig.Cluster(server: endpoint.url, caPEM: authorityPEM)
         if self.hasValidCertificate(from: authorityPEM) {
             var user = Kubeconfig.User()
             user.clientCertificatePath = self.clientCertificatePath
@@ -63,7 +63,7 @@ package struct WorkerIdentity: Sendable {
     }
 
     /// The CA bundle of the cluster that this machine has joined as a worker, even if its certificate is gone.
-    package var knownAuthorityPEM: String? { self.kubeconfig?.clusters.values.first?.certificateAuthorityPEM }
+    package var knownAuthorityPEM: String? { self.kubeconfig?.clusters.values.first?.caPEM }
 
     /// Puts back a kubeconfig that is lost or damaged.
     package func repair() throws {
@@ -85,7 +85,7 @@ package struct WorkerIdentity: Sendable {
     package func checkedAuthority(now: Instant) throws -> String {
         guard let connection = try? self.kubeconfig?.connection(directory: self.layout.pki),
             let pair = connection.clientKeyPair, let certificate = pair.certificate,
-            let authorityPEM = connection.certificateAuthorityPEM,
+            let authorityPEM = connection.caPEM,
             let authorities = try? PublicKeyPin.all(in: authorityPEM), !authorities.isEmpty,
             // A cluster of kubeadm may have another CA for clients.
             self.options.isInKubeadmCluster || authorities.contains(where: { $0.hasSigned(pair.certificatePEM) })
@@ -156,7 +156,7 @@ package struct WorkerIdentity: Sendable {
     /// Writes the kubelet's kubeconfig, with the node's balancer as its server.
     private func write(_ kubeconfig: Kubeconfig, trusting authorityPEM: String) throws {
         let server = "https://127.0.0.1:\(self.options.apiServer.port)"
-        var cluster = Kubeconfig.Cluster(server: server, certificateAuthorityPEM: authorityPEM)
+        var cluster = Kubeconfig.Cluster(server: server, caPEM: authorityPEM)
         // This name is in the certificate of every API server.
         cluster.tlsServerName = "kubernetes"
         var kubeconfig = kubeconfig

@@ -39,7 +39,7 @@ package struct TestServerFiles: Sendable {
     package func writeKubeconfigWhenReady(logger: Logger) async throws -> String {
         let cluster = Kubeconfig.Cluster(
             server: "https://127.0.0.1:\(self.port)",
-            certificateAuthorityPEM: try RequiredFile.read(self.certificate.certificatePath)
+            caPEM: try RequiredFile.read(self.certificate.certificatePath)
         )
         let file = Kubeconfig(clusterName: "test", cluster: cluster, userName: "admin", user: .init(token: self.token))
         let server = try ClientConfiguration(file.connection(), userAgent: "martlet")

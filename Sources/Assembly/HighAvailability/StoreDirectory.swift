@@ -23,7 +23,7 @@ package struct StoreDirectory {
         let isMounted = try LinuxSystemCalls().mountTable().entries.contains { $0.target == place }
         self.path = layout.store
         self.record = StoreRecord(layout)
-        let isInside = isMounted || Files.kind(of: layout.store) == .link || Deputy.current != nil
+        let isInside = isMounted || Files.kind(of: layout.store) == .link || PrivilegedHelper.current != nil
         self.prefix = layout.store + (isInside ? "/" : ".")
     }
 

@@ -18,7 +18,7 @@ package struct SyncWatch: Sendable {
         while true {
             let pace = self.member.syncPace
             let hangs = pace.pendingWrite != nil && pace.pendingWrite == former?.pendingWrite
-            Loop.setObstacle(to: "sync", hangs ? "it waits for the disk of \(self.layout.store)" : nil)
+            Loop.setBlocker(to: "sync", hangs ? "it waits for the disk of \(self.layout.store)" : nil)
             record.write(pace.slowness.map { [self.finding($0)] } ?? [])
             former = pace
             try await clock.tick(every: LoopTable.interval)

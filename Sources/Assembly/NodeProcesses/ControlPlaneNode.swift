@@ -203,7 +203,7 @@ final class ControlPlaneNode: Sendable {
         var kubelets = TLSClientConfiguration(trust: .authorities(pem: self.identity.authority.certificatePEM))
         kubelets.certificate = self.identity.certificate(.kubeletClient)
         configuration.kubeletClient = kubelets
-        var proxy = ProxyAuthentication(authorityPEM: self.identity.frontProxyAuthority.certificatePEM)
+        var proxy = ProxyAuthentication(caPEM: self.identity.frontProxyAuthority.certificatePEM)
         proxy.allowedNames = [ClusterCertificate.frontProxyClient.user]
         configuration.proxyAuthentication = proxy
         configuration.proxyIdentity = APIServer.ProxyIdentity(self.identity.certificate(.frontProxyClient))

@@ -156,12 +156,12 @@ int martlet_leave_mapping(int mapping) {
     return mapping >= 0 && atomic_load_explicit(&mappings[mapping].is_broken, memory_order_relaxed);
 }
 
-unsigned martlet_mapping_faults(int mapping) {
+unsigned martlet_mapping_page_faults(int mapping) {
     return mapping < 0 ? 0 : atomic_load_explicit(&mappings[mapping].faults, memory_order_relaxed);
 }
 
 void martlet_renew_mapping(int mapping) {
-    unsigned faults = martlet_mapping_faults(mapping);
+    unsigned faults = martlet_mapping_page_faults(mapping);
     if (mapping < 0 || faults == atomic_load_explicit(&mappings[mapping].renewed, memory_order_relaxed)) {
         return;
     }

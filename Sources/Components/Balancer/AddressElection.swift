@@ -3,14 +3,14 @@ internal import Core
 /// Elects one holder for each address among the nodes of a link, as VRRP does. A pure machine, which needs neither the
 /// API server nor a list of the other nodes.
 ///
-/// Transitions: standby → (silence) → candidate → (no objection) → holder → (a better holder, or ineligible) → standby.
+/// Transitions: standby → (silence) → candidate → (no challenge) → holder → (a better holder, or ineligible) → standby.
 struct AddressElection {
     /// The interval between passes, each of which sends the node's claims.
     static let interval = Duration.milliseconds(200)
     /// The silence after which a holder counts as gone: three heartbeats may be lost.
     static let silence = Duration.milliseconds(750)
     /// The time in which others can object to a candidate: one pass, even if it comes early.
-    private static let objectionTime = Duration.milliseconds(150)
+    private static let challengeTime = Duration.milliseconds(150)
     /// The time for which a new holder keeps announcing, as the old holder's kernel answers until its address expires.
     private static let announcingTime = Duration.seconds(4)
 
@@ -69,7 +69,7 @@ struct AddressElection {
 
     private static func role(_ role: Role, hearing kind: AddressClaims.Kind, fromBetter: Bool, now: Instant) -> Role {
         switch (role, kind) {
-        case (.standby, .resigned): .standby(heardAt: now - Self.silence + Self.objectionTime)
+        case (.standby, .resigned): .standby(heardAt: now - Self.silence + Self.challengeTime)
         case (.standby, _), (.candidate, .holder): .standby(heardAt: now)
         case (.candidate, .candidate): fromBetter ? .standby(heardAt: now) : role
         case (.candidate, .resigned), (.holder, .candidate): role
@@ -81,7 +81,7 @@ struct AddressElection {
     private static func role(_ role: Role, at now: Instant) -> Role {
         switch role {
         case .standby(let heardAt) where now - heardAt >= Self.silence: .candidate(since: now)
-        case .candidate(let since) where now - since >= Self.objectionTime: .holder(announcingSince: now)
+        case .candidate(let since) where now - since >= Self.challengeTime: .holder(announcingSince: now)
         case .standby, .candidate, .holder: role
         }
     }

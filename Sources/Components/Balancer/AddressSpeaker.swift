@@ -15,7 +15,7 @@ struct AddressSpeaker {
     private static let lifetimeSeconds: UInt32 = 2
     private static let renewalInterval = Duration.milliseconds(350)
     /// The time for which an address that the kernel refused is left to the other nodes.
-    private static let refusalTime = Duration.seconds(10)
+    private static let rejectionTime = Duration.seconds(10)
     private static let retryDelay = Duration.seconds(1)
     private static let ingressCheckInterval = Duration.seconds(1)
     private static let framesPerPassMax = 4096
@@ -164,7 +164,7 @@ struct AddressSpeaker {
                     metadata: [LogKey.name: "\(address)"]
                 )
             } catch {
-                self.refusedUntil[address] = now + Self.refusalTime
+                self.refusedUntil[address] = now + Self.rejectionTime
                 self.context.agent.logger.failed(
                     to: "hold a load balancer's address",
                     "\(address)",

@@ -20,7 +20,7 @@ struct Inventory: Sendable {
         let addresses: [IPAddress]
     }
 
-    /// A fault in the file.
+    /// A problem in the file.
     struct Problem: Error, CustomStringConvertible {
         let description: String
     }

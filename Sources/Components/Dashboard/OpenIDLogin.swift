@@ -21,7 +21,7 @@ package struct OpenIDLogin: Sendable {
     /// The URL of the provider's discovery document.
     package var discoveryURL: String
     /// CA bundle for the provider's certificate (PEM); nil: the system's root CAs.
-    package var authorityPEM: String?
+    package var caPEM: String?
     /// The client's ID at the provider.
     package var clientID: String
     /// The client's secret; nil for a public client.
@@ -56,7 +56,7 @@ package struct OpenIDLogin: Sendable {
         guard let secret = secrets.first(where: { Self.state(of: $0) == answer["state"] }) else {
             throw StatusError.unauthorized("the sign-in took too long, or was begun in another browser; try again")
         }
-        guard let code = answer["code"] else { throw Self.refusal(answer["error_description"] ?? answer["error"]) }
+        guard let code = answer["code"] else { throw Self.loginError(answer["error_description"] ?? answer["error"]) }
         var fields = [
             ("grant_type", "authorization_code"), ("code", code), ("redirect_uri", callback),
             ("client_id", self.clientID), ("code_verifier", secret),
@@ -64,7 +64,7 @@ package struct OpenIDLogin: Sendable {
         if let clientSecret { fields.append(("client_secret", clientSecret)) }
         let tokens = try await self.ask(try await self.endpoint("token_endpoint"), form: Self.form(fields))
         guard let token = tokens["id_token"]?.string else {
-            throw Self.refusal(tokens["error_description"]?.string ?? tokens["error"]?.string)
+            throw Self.loginError(tokens["error_description"]?.string ?? tokens["error"]?.string)
         }
         return token
     }
@@ -96,7 +96,7 @@ package struct OpenIDLogin: Sendable {
         guard let url = HTTPURL(address) else { throw StatusError.badRequest("not a URL") }
         var options = HTTPClientOptions(proxy: try ProxySettings.current.proxy(for: url))
         options.version = .negotiated
-        let tls = TLSClientConfiguration(trust: self.authorityPEM.map { .authorities(pem: $0) } ?? .system)
+        let tls = TLSClientConfiguration(trust: self.caPEM.map { .authorities(pem: $0) } ?? .system)
         let client = try HTTPClient(endpoint: url.endpoint, tls: tls, options: options, logger: self.logger)
         var head = HTTPRequestHead(
             method: form == nil ? "GET" : "POST",
@@ -115,7 +115,7 @@ package struct OpenIDLogin: Sendable {
         }
     }
 
-    private static func refusal(_ reason: String?) -> StatusError {
+    private static func loginError(_ reason: String?) -> StatusError {
         .unauthorized("the identity provider refused the sign-in: \(reason?.prefix(500) ?? "it sent no ID token")")
     }
 

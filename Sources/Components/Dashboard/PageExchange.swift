@@ -110,7 +110,7 @@ extension StatusError {
     init(relaying error: any Error) {
         switch error {
         case let error as StatusError: self = error
-        case let refusal as WebSocketUpgrade.Refusal: self = .badRequest(refusal.message)
+        case let error as WebSocketUpgrade.HandshakeError: self = .badRequest(error.message)
         default: self = StatusError(.serviceUnavailable, "\(error)", code: 502)
         }
     }

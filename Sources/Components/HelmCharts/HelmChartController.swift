@@ -247,14 +247,14 @@ package struct HelmChartController: Controller {
         guard end?.type != .complete else { return .done }
         let containers = world.list(CoreV1.Pod.self, by: .owner, job.metadata.uid).flatMap(\.status.containerStatuses)
         let exits = containers.flatMap { [$0.state.terminated, $0.lastState.terminated] }.compactMap(\.self)
-        let complaint = exits.first { $0.exitCode != 0 }.map { exit in
+        let failure = exits.first { $0.exitCode != 0 }.map { exit in
             let lines = exit.message.parts("\n")
             return lines.dropFirst(lines.lastIndex { $0.hasPrefix("Error: ") } ?? 0).joined(separator: " ")
         }
-        if let end { return .failed(reason: "JobFailed", message: complaint ?? end.message) }
-        if let complaint { return .failed(reason: "HelmFailed", message: complaint) }
-        let obstacle = containers.compactMap(\.state.waiting).first { !$0.message.isEmpty }
-        return obstacle.map { .waiting(reason: $0.reason, message: $0.message) }
+        if let end { return .failed(reason: "JobFailed", message: failure ?? end.message) }
+        if let failure { return .failed(reason: "HelmFailed", message: failure) }
+        let waiting = containers.compactMap(\.state.waiting).first { !$0.message.isEmpty }
+        return waiting.map { .waiting(reason: $0.reason, message: $0.message) }
     }
 
     /// Returns the update of a chart's status; none if it says so already.

@@ -8,8 +8,8 @@ internal import Logging
 final class KubeletSession: Sendable {
     private let context: KubeletContext
     private let tools: PodTools
-    private let pressure = NodePressureBoard()
-    private let shutdown = ShutdownBoard()
+    private let pressure = NodePressureState()
+    private let shutdown = ShutdownState()
     private let pods: PodManager
     private let cluster: ClusterParts?
     private let machine: MachineFacts

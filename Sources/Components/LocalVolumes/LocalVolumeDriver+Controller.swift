@@ -53,7 +53,7 @@ extension LocalVolumeDriver {
         if former == nil { try? await self.sweeper.makeRoom(for: item, copying: source) }
         let record = try await self.operations.run(writing: item, reading: source, isLengthy: source != nil) {
             guard former == nil else {
-                try self.revive(item, for: owner, as: request.parameters)
+                try self.recover(item, for: owner, as: request.parameters)
                 return try self.store.expand(item, toBytes: size ?? 0)
             }
             if let record = try self.recordOfOtherCopy(of: item) { return record }
@@ -90,25 +90,25 @@ extension LocalVolumeDriver {
     }
 
     /// Makes the kept copy of a deleted volume live again, for a claim of the same owner.
-    private func revive(_ item: VolumeStoreItem, for owner: VolumeOwner, as parameters: [String: String]) throws {
+    private func recover(_ item: VolumeStoreItem, for owner: VolumeOwner, as parameters: [String: String]) throws {
         // The controllers of earlier versions ask for another ID, under which no backup would find the volume.
         guard parameters[LocalCSIDriver.formerVolumeKey] == item.id else {
             throw GRPCStatus(.invalidArgument, "a revived volume keeps its ID, so the control plane must be upgraded")
         }
-        let reviver = parameters[VolumeBinding.claimUIDParameter] ?? ""
-        guard reviver.isEmpty || (try? item.record())?.reviver != reviver else { return }
+        let recoveredBy = parameters[VolumeBinding.claimUIDParameter] ?? ""
+        guard recoveredBy.isEmpty || (try? item.record())?.recoveredBy != recoveredBy else { return }
         let copies = try self.shelves.copies(of: item.id)
         guard let kept = copies[.kept], kept.owner.admits(owner) else {
             throw self.absence(of: item.id, for: owner, among: copies)
         }
         try self.shelves.edit(self.shelves.item(item.id, at: .kept)) {
             $0.owner = owner
-            $0.reviver = reviver
+            $0.recoveredBy = recoveredBy
         }
         try self.shelves.carryOut(CopyOrder(.activate(generation: kept.nextGeneration), for: kept), on: copies)
     }
 
-    /// Returns the error for a deleted volume that cannot be revived, with the reason if its owner may know that.
+    /// Returns the error for a deleted volume that cannot be recovered, with the reason if its owner may know that.
     private func absence(of id: String, for owner: VolumeOwner, among copies: [VolumeCopy]) -> GRPCStatus {
         // The claim may be of another namespace of that name, to which a person has handed the data.
         let own = copies.filter { $0.owner.claim == owner.claim || $0.generation == VolumeCopy.unknownGeneration }

@@ -6,7 +6,7 @@ internal import Synchronization
 ///
 /// State: `Mutex`.
 final class RefusedDeletions: Sendable {
-    /// The time after its first refusal for which a deletion is expected to succeed. A mount may also stay for ever.
+    /// The time after its first rejection for which a deletion is expected to succeed. A mount may also stay for ever.
     /// The reclaimer's backoff leads to a try after 10.2 seconds, which this includes.
     private static let timeout = Duration.seconds(12)
 

@@ -11,8 +11,8 @@ struct VolumeRecord: Hashable, Sendable {
     /// Nanoseconds since the epoch.
     var created: Int64
     var owner = VolumeOwner()
-    /// The UID of the PVC that has last revived the volume, whose request may be repeated; empty if there is none.
-    var reviver = ""
+    /// The UID of the PVC that has last recovered the volume, whose request may be repeated; empty if there is none.
+    var recoveredBy = ""
     /// The time at which the copy came to its place, in seconds since the epoch; 0 if it was made there.
     var changed: Int64 = 0
     var generation = VolumeCopy.firstGeneration
@@ -39,7 +39,8 @@ extension VolumeRecord: StateValue {
         else { throw Incomplete() }
         self.init(sizeBytes: size, source: source, project: project, created: created)
         self.owner = VolumeOwner(claim: values["claim"] ?? "", tenant: values["tenant"] ?? "")
-        self.reviver = values["reviver"] ?? ""
+        // The key keeps the name that records on disk have.
+        self.recoveredBy = values["reviver"] ?? ""
         self.changed = values["deleted"].flatMap { Int64($0) } ?? 0
         self.generation = values["generation"].flatMap { Int64($0) } ?? VolumeCopy.firstGeneration
         self.destination = values["destination"] ?? ""
@@ -50,7 +51,8 @@ extension VolumeRecord: StateValue {
     func encoded() -> [UInt8] {
         let values: KeyValuePairs<String, any CustomStringConvertible> = [
             "size": self.sizeBytes, "source": self.source, "project": self.project, "created": self.created,
-            "claim": self.owner.claim, "tenant": self.owner.tenant, "reviver": self.reviver, "deleted": self.changed,
+            "claim": self.owner.claim, "tenant": self.owner.tenant, "reviver": self.recoveredBy,
+            "deleted": self.changed,
             "generation": self.generation, "destination": self.destination, "chosen": self.isChosen,
             "stand-in": self.isStandIn,
         ]

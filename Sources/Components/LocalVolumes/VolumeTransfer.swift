@@ -73,9 +73,9 @@ struct VolumeTransfer: Sendable {
             let output = pipe.takeWriting()
             let packer = try TreePacker { try output?.writeAll($0) }
             for part in Self.parts {
-                let remarks = try packer.add("\(item.directory)/\(part)", as: part)
-                guard remarks?.isEmpty == true else {
-                    throw GRPCStatus(.dataLoss, "the copy of \(item.title) would lack something: \(remarks ?? [])")
+                let warnings = try packer.add("\(item.directory)/\(part)", as: part)
+                guard warnings?.isEmpty == true else {
+                    throw GRPCStatus(.dataLoss, "the copy of \(item.title) would lack something: \(warnings ?? [])")
                 }
             }
             try packer.finish()
@@ -95,7 +95,7 @@ struct VolumeTransfer: Sendable {
         let pipe = try Pipe()
         async let unpacked: Void = {
             defer { pipe.takeReading() }
-            try await self.inTurn { try await self.unpack(item, from: pipe) }
+            try await self.retryingWhileAborted { try await self.unpack(item, from: pipe) }
         }()
         // If unpacking has failed, its error says more than that of the pipe.
         try? await Self.fill(pipe, from: body)
@@ -110,7 +110,7 @@ struct VolumeTransfer: Sendable {
     }
 
     /// Repeats an operation for as long as others stand in its way.
-    private func inTurn(_ operation: () async throws -> Void) async throws {
+    private func retryingWhileAborted(_ operation: () async throws -> Void) async throws {
         let clock = self.driver.clock
         let deadline = clock.steady() + Self.turnTimeout
         while clock.steady() < deadline {
@@ -146,7 +146,7 @@ struct VolumeTransfer: Sendable {
                     return try input?.read(into: buffer) ?? 0
                 }
                 try unpacker.unpack(archive)
-                if let refusal = unpacker.refusedAttribute { throw refusal }
+                if let error = unpacker.refusedAttribute { throw error }
                 let kinds = Self.parts.map { Files.kind(of: "\(place)/\(item.id)/\($0)") }
                 guard kinds == [.directory, .file] else {
                     throw GRPCStatus(.dataLoss, "\(item.title) arrived incomplete")

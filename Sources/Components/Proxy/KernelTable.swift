@@ -16,7 +16,7 @@ package struct KernelTable {
     /// The last ruleset generation in which the table was verified to be intact.
     private var verified: UInt32?
     private var looksSinceDump = 0
-    /// The kernel's refusal of the table's `queue`, which does not keep the rest of the table from being applied.
+    /// The kernel's rejection of the table's `queue`, which does not keep the rest of the table from being applied.
     private(set) var queueFailure: SyscallError?
 
     /// Creates a manager that knows nothing of the kernel's table yet.

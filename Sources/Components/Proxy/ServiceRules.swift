@@ -95,17 +95,17 @@ struct ServiceRules: Hashable, Sendable {
     private func addAffinity(of port: ServicePort, seconds: Int32, to table: inout NftTable) {
         let header = port.family.nftHeader
         let place = port.place
-        func keeper(_ endpoint: ServicePort.Endpoint) -> String {
+        func affinityChain(_ endpoint: ServicePort.Endpoint) -> String {
             "to-\(place)/\(String(endpoint.address.description.map { $0 == ":" ? "_" : $0 }))/\(endpoint.port)"
         }
         func choice(among endpoints: [ServicePort.Endpoint]) -> [String] {
-            let keepers = endpoints.map(keeper)
+            let chains = endpoints.map(affinityChain)
             // Each rule takes an equal share of the new clients that the rules before it have left.
-            let draws = keepers.enumerated().map { "numgen random mod \(keepers.count - $0) == 0 goto \($1)" }
-            return keepers.map { "\(header) saddr @\($0) goto \($0)" } + draws
+            let draws = chains.enumerated().map { "numgen random mod \(chains.count - $0) == 0 goto \($1)" }
+            return chains.map { "\(header) saddr @\($0) goto \($0)" } + draws
         }
         for endpoint in port.endpoints {
-            let name = keeper(endpoint)
+            let name = affinityChain(endpoint)
             let target = "\(endpoint.address.description.asURLHost):\(endpoint.port)"
             table.collections[name] = .init(dynamicSetOf: port.family.nftAddressType)
             table.chains[name] = .init(rules: [
@@ -174,8 +174,8 @@ struct ServiceRules: Hashable, Sendable {
         let otherPorts = self.families.map {
             "\($0.nftHeader) daddr @\(ServiceCollection.clusterAddresses.name(in: $0)) goto refuse"
         }
-        let refusal = ifNew(self.lookup(in: .refusedServices) + otherPorts)
-        let nodeRefusal = ifNew(self.nodeLookup(in: .refusedNodePorts))
+        let rejectRules = ifNew(self.lookup(in: .refusedServices) + otherPorts)
+        let nodeRejectRules = ifNew(self.nodeLookup(in: .refusedNodePorts))
         // route_localnet lets 127.0.0.1 reach node ports; in return nobody else may reach 127.0.0.0/8.
         let martian = "iifname != \"lo\" ip daddr 127.0.0.0/8 ct status & dnat == 0 ct state new drop"
         return [
@@ -187,9 +187,9 @@ struct ServiceRules: Hashable, Sendable {
             "guard-output": chain("filter hook output priority -110", admission),
             // A reset is not subject to the rate limit of ICMP.
             "refuse": .init(rules: ["meta l4proto tcp reject with tcp reset", "reject"]),
-            "refuse-input": chain("filter hook input priority filter - 5", [martian] + refusal + nodeRefusal),
-            "refuse-forward": chain("filter hook forward priority filter - 5", refusal),
-            "refuse-output": chain("filter hook output priority filter - 5", refusal + nodeRefusal),
+            "refuse-input": chain("filter hook input priority filter - 5", [martian] + rejectRules + nodeRejectRules),
+            "refuse-forward": chain("filter hook forward priority filter - 5", rejectRules),
+            "refuse-output": chain("filter hook output priority filter - 5", rejectRules + nodeRejectRules),
         ]
     }
 }

@@ -293,7 +293,7 @@ package final class Scheduler: Sendable {
             outage.forget { key in self.machine.withLock { $0.queue.pod(key) == nil } }
             return outage.cause
         }
-        Loop.setObstacle(to: "schedule", cause)
+        Loop.setBlocker(to: "schedule", cause)
     }
 
     private func step(now: Instant) -> SchedulerMachine.Step {

@@ -6,7 +6,7 @@ struct ShimArguments: Equatable {
         case start
         /// Cleans up after a shim that has died.
         case delete
-        /// Keeps the log of one container whose shim is another program; see `LogKeeper`.
+        /// Keeps the log of one container whose shim is another program; see `LogCopier`.
         case log
         /// `hold` starts the first process of the pod's PID namespace, and `held` is that process; see `ProcessHolder`.
         case hold, held

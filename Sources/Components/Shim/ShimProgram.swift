@@ -15,7 +15,7 @@ package struct ShimProgram {
             switch arguments.command {
             case .start: try Self.start(arguments)
             case .delete: Self.delete(arguments)
-            case .log: try LogKeeper.start(arguments.log)
+            case .log: try LogCopier.start(arguments.log)
             case .hold: try ProcessHolder.start(arguments)
             case .held: try ProcessHolder.hold()
             case .info:

@@ -12,7 +12,7 @@ internal import Linux
 /// thread that created it.
 package final class TreePacker {
     /// A difference between a tree and its copy. The limits keep one tree from making the whole stream unreadable.
-    package enum Remark: CaseIterable, Sendable {
+    package enum Warning: CaseIterable, Sendable {
         /// Paths of 4,000 bytes or more were left out, which other programs could not unpack.
         case longPaths
         /// Files of more than 1 PiB were left out.
@@ -58,7 +58,7 @@ package final class TreePacker {
     private let zeros: UnsafeMutableRawBufferPointer
     /// The first path of each file of the current tree that has several, and the number of its other names.
     private var links: [Inode: (first: RawPath, remaining: Int)] = [:]
-    private var remarks: Set<Remark> = []
+    private var warnings: Set<Warning> = []
     /// The number of waits for leases that the current tree has left.
     private var leaseWaits = 0
 
@@ -91,10 +91,10 @@ package final class TreePacker {
     ///   - path: a place that only trusted processes can change. Links are followed up to there.
     ///   - name: its path in the archive.
     /// - Returns: nil if there is nothing at the path.
-    package func add(_ path: String, as name: String) throws -> Set<Remark>? {
+    package func add(_ path: String, as name: String) throws -> Set<Warning>? {
         guard let top = try Self.handle(of: RawPath(text: path), in: AT_FDCWD, flags: []) else { return nil }
         self.links = [:]
-        self.remarks = []
+        self.warnings = []
         self.leaseWaits = Self.leaseWaitsMax
         var levels: [Level] = []
         if let level = try self.add(top, at: RawPath(text: name)) { levels.append(level) }
@@ -107,14 +107,14 @@ package final class TreePacker {
             let parent = levels[levels.count - 1].path
             let path = RawPath(parts: [parent, name])
             if path.bytes.count > Self.pathBytesMax {
-                self.remarks.insert(.longPaths)
+                self.warnings.insert(.longPaths)
             } else if let handle = try Self.handle(of: name, in: directory.number, flags: .noFollow) {
                 if let level = try self.add(handle, at: path) { levels.append(level) }
             } else {
-                self.remarks.insert(.changes)
+                self.warnings.insert(.changes)
             }
         }
-        return self.remarks
+        return self.warnings
     }
 
     /// Writes the end of the stream.
@@ -128,12 +128,12 @@ package final class TreePacker {
         let type = status.st_mode & S_IFMT
         guard type != S_IFSOCK else { return nil }
         guard status.st_size <= Self.fileBytesMax else {
-            self.remarks.insert(.hugeFiles)
+            self.warnings.insert(.hugeFiles)
             return nil
         }
         let content = type == S_IFREG ? try self.open(handle) : nil
         guard type != S_IFREG || content != nil else {
-            self.remarks.insert(.leases)
+            self.warnings.insert(.leases)
             return nil
         }
         guard let header = archive_entry_new() else { throw ArchiveError("libarchive is out of memory") }
@@ -171,7 +171,7 @@ package final class TreePacker {
                 self.links[inode] = (first, remaining - 1)
                 return first
             }
-            self.remarks.insert(.changes)
+            self.warnings.insert(.changes)
         }
         self.links[inode] = (path, Int(status.st_nlink) - 1)
         return nil
@@ -184,7 +184,7 @@ package final class TreePacker {
         guard length >= 0 else {
             let error = Self.failure("listxattr", path)
             guard error.errno == EOPNOTSUPP || error.errno == E2BIG else { throw error }
-            if error.errno == E2BIG { self.remarks.insert(.manyAttributes) }
+            if error.errno == E2BIG { self.warnings.insert(.manyAttributes) }
             return
         }
         var total = 0
@@ -198,7 +198,7 @@ package final class TreePacker {
             // In the header, a name's byte may take three, and each attribute has a prefix.
             total += size + 3 * name.bytes.count + 32
             guard total <= Self.attributeBytesMax else {
-                self.remarks.insert(.manyAttributes)
+                self.warnings.insert(.manyAttributes)
                 return
             }
             archive_entry_xattr_add_entry(header, name.terminated, self.buffer.baseAddress, size)
@@ -241,7 +241,7 @@ package final class TreePacker {
         try self.writeZeros(count: size - position)
         let after = try Self.status(of: file, at: path)
         let isSame = (after.st_ctim.tv_sec, after.st_ctim.tv_nsec) == (status.st_ctim.tv_sec, status.st_ctim.tv_nsec)
-        if !isSame || after.st_size != size { self.remarks.insert(.changes) }
+        if !isSame || after.st_size != size { self.warnings.insert(.changes) }
     }
 
     /// Returns the ranges of a file that are not holes.

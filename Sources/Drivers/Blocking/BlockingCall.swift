@@ -15,15 +15,15 @@ final class BlockingCall: Sendable {
         var isCancelled = false
     }
 
-    private static let lastID = Atomic<CallLedger.CallID>(0)
+    private static let lastID = Atomic<CallTracker.CallID>(0)
 
     let id = BlockingCall.lastID.add(1, ordering: .relaxed).newValue
-    let lane: CallLedger.Lane
+    let lane: CallTracker.Lane
     /// Nil for the node's own work, which is never given up.
     let scope: BlockingWork.Scope?
     private let state = Mutex(State())
 
-    init(lane: CallLedger.Lane, scope: BlockingWork.Scope?) {
+    init(lane: CallTracker.Lane, scope: BlockingWork.Scope?) {
         self.lane = lane
         self.scope = scope
     }

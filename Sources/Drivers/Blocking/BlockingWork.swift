@@ -8,10 +8,10 @@ internal import Core
 package enum BlockingWork {
     /// The threads for one kind of the node's own work, so that it cannot exhaust those of another kind.
     package struct Pool: Sendable {
-        fileprivate let lane: CallLedger.Lane
+        fileprivate let lane: CallTracker.Lane
 
         package init(_ name: String, threadsMax: Int) {
-            self.lane = CallLedger.Lane(name: name, threadsMax: threadsMax)
+            self.lane = CallTracker.Lane(name: name, threadsMax: threadsMax)
         }
 
         package static let common = Pool("common", threadsMax: 16)
@@ -45,7 +45,7 @@ package enum BlockingWork {
     /// The pod and the activity to which the calls of a task belong.
     struct Scope: Sendable {
         let pod: Pod
-        let lane: CallLedger.Lane
+        let lane: CallTracker.Lane
         /// The activity with its object.
         let description: String
         /// The stall after which a call that is not needed is given up.
@@ -88,7 +88,7 @@ package enum BlockingWork {
         while isNeeded: @escaping @Sendable () -> Bool = { true },
         body: () async throws -> Value
     ) async rethrows -> Value {
-        let lane = CallLedger.Lane(pod: pod.uid, name: "\(activity)", threadsMax: Self.threadsPerActivityMax)
+        let lane = CallTracker.Lane(pod: pod.uid, name: "\(activity)", threadsMax: Self.threadsPerActivityMax)
         let scope = Scope(pod: pod, lane: lane, description: lane.name, timeout: Self.stallMax, isNeeded: isNeeded)
         return try await Self.$scope.withValue(scope) { try await body() }
     }
@@ -106,7 +106,7 @@ package enum BlockingWork {
         timeout: Duration,
         body: () async throws -> Value
     ) async rethrows -> Value {
-        let lane = CallLedger.Lane(pod: pod.uid, name: "\(activity)", threadsMax: 1)
+        let lane = CallTracker.Lane(pod: pod.uid, name: "\(activity)", threadsMax: 1)
         let description = object.isEmpty ? lane.name : "\(lane.name) \(object)"
         let scope = Scope(pod: pod, lane: lane, description: description, timeout: timeout, isNeeded: { false })
         return try await Self.$scope.withValue(scope) { try await body() }

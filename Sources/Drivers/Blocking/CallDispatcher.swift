@@ -1,11 +1,11 @@
 internal import Dispatch
 internal import Synchronization
 
-/// Gives threads to the calls that a `CallLedger` lets run, and watches those of pods for stalls. State: `Mutex`.
+/// Gives threads to the calls that a `CallTracker` lets run, and watches those of pods for stalls. State: `Mutex`.
 final class CallDispatcher: Sendable {
     private struct State {
-        var ledger = CallLedger()
-        var calls: [CallLedger.CallID: BlockingCall] = [:]
+        var tracker = CallTracker()
+        var calls: [CallTracker.CallID: BlockingCall] = [:]
         var isReviewDue = false
     }
 
@@ -23,7 +23,7 @@ final class CallDispatcher: Sendable {
             let needsReview = call.scope != nil && !state.isReviewDue
             if needsReview { state.isReviewDue = true }
             state.calls[call.id] = call
-            return (state.ledger.add(call.id, to: call.lane), needsReview)
+            return (state.tracker.add(call.id, to: call.lane), needsReview)
         }
         if mayRun { self.start(call) } else { self.giveUpIfStalled(call) }
         if needsReview { self.scheduleReview() }
@@ -47,7 +47,7 @@ final class CallDispatcher: Sendable {
     private func finish(_ call: BlockingCall) {
         let next = self.state.withLock { state -> BlockingCall? in
             state.calls[call.id] = nil
-            guard let id = state.ledger.finish(call.id, in: call.lane) else { return nil }
+            guard let id = state.tracker.finish(call.id, in: call.lane) else { return nil }
             return state.calls[id]
         }
         if let next { self.start(next) }
@@ -56,7 +56,7 @@ final class CallDispatcher: Sendable {
     @discardableResult
     private func withdraw(_ call: BlockingCall) -> Bool {
         self.state.withLock { state in
-            guard state.ledger.withdraw(call.id, from: call.lane) else { return false }
+            guard state.tracker.withdraw(call.id, from: call.lane) else { return false }
             state.calls[call.id] = nil
             return true
         }
@@ -73,7 +73,7 @@ final class CallDispatcher: Sendable {
         for call in calls {
             guard let time = call.processorTime else { continue }
             self.state.withLock {
-                $0.ledger.sample(call.id, in: call.lane, processorTime: time, after: .seconds(Self.reviewSeconds))
+                $0.tracker.sample(call.id, in: call.lane, processorTime: time, after: .seconds(Self.reviewSeconds))
             }
         }
         for call in calls { self.giveUpIfStalled(call) }
@@ -94,10 +94,10 @@ final class CallDispatcher: Sendable {
 
     private func stall(of call: BlockingCall) -> BlockingWork.Stall? {
         self.state.withLock { state in
-            guard let obstacle = state.ledger.obstacle(of: call.id, in: call.lane),
-                let scope = state.calls[obstacle.id]?.scope
+            guard let blocker = state.tracker.blocker(of: call.id, in: call.lane),
+                let scope = state.calls[blocker.id]?.scope
             else { return nil }
-            return BlockingWork.Stall(pod: scope.pod.name, activity: scope.description, duration: obstacle.stall)
+            return BlockingWork.Stall(pod: scope.pod.name, activity: scope.description, duration: blocker.stall)
         }
     }
 }

@@ -43,8 +43,10 @@ package enum KeyFile {
         let temporary = "\(path).\(getpid()).tmp"
         let number = open(temporary, O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC | O_NOFOLLOW, mode_t(mode))
         guard number >= 0 else {
-            guard errno == EACCES, Deputy.current != nil else { throw SyscallError(call: "create", errno: errno) }
-            // That is refused as well, and then asks the deputy.
+            guard errno == EACCES, PrivilegedHelper.current != nil else {
+                throw SyscallError(call: "create", errno: errno)
+            }
+            // That is refused as well, and then asks the privileged helper.
             return try Files.replace(path, with: bytes, mode: mode)
         }
         let file = Descriptor(takingOwnership: number)

@@ -4,7 +4,7 @@ extension Kubeconfig {
         /// The API server's URL.
         package var server: String
         /// The CA to trust, as PEM text; nil for the system's trust store.
-        package var certificateAuthorityPEM: String?
+        package var caPEM: String?
         /// The name to check the server's certificate for, where it differs from the URL's host.
         package var tlsServerName: String?
         /// True if the server's certificate is not verified.
@@ -49,8 +49,8 @@ extension Kubeconfig {
         }
         return Connection(
             server: cluster.server,
-            certificateAuthorityPEM: try Self.text(
-                cluster.certificateAuthorityPEM,
+            caPEM: try Self.text(
+                cluster.caPEM,
                 path: cluster.certificateAuthorityPath,
                 directory: directory
             ),

@@ -8,8 +8,8 @@ package struct Kubeconfig: Hashable, Sendable {
         /// The API server's URL.
         package var server: String
         /// The CA bundle, as PEM text.
-        package var certificateAuthorityPEM: String?
-        /// A file with the CA bundle; `certificateAuthorityPEM` takes precedence.
+        package var caPEM: String?
+        /// A file with the CA bundle; `caPEM` takes precedence.
         package var certificateAuthorityPath: String?
         /// The name to check the server's certificate for, where it differs from the URL's host.
         package var tlsServerName: String?
@@ -19,9 +19,9 @@ package struct Kubeconfig: Hashable, Sendable {
         package var proxyURL: String?
 
         /// Describes a cluster.
-        package init(server: String, certificateAuthorityPEM: String? = nil) {
+        package init(server: String, caPEM: String? = nil) {
             self.server = server
-            self.certificateAuthorityPEM = certificateAuthorityPEM
+            self.caPEM = caPEM
         }
     }
 

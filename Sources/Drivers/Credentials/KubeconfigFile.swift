@@ -97,7 +97,7 @@ struct KubeconfigFile: Codable {
                 name: name,
                 cluster: Cluster(
                     server: cluster.server,
-                    data: cluster.certificateAuthorityPEM.map(Self.base64),
+                    data: cluster.caPEM.map(Self.base64),
                     path: cluster.certificateAuthorityPath,
                     tlsServerName: cluster.tlsServerName,
                     insecure: cluster.insecureSkipTLSVerify ? Boolean(true) : nil,
@@ -146,7 +146,7 @@ extension Kubeconfig {
         self.currentContext = file.currentContext ?? ""
         for entry in file.clusters ?? [] {
             var cluster = Cluster(server: entry.cluster.server ?? "")
-            cluster.certificateAuthorityPEM = try KubeconfigFile.decoded(
+            cluster.caPEM = try KubeconfigFile.decoded(
                 entry.cluster.data,
                 entry: "certificate-authority-data of cluster \(entry.name)"
             )

@@ -167,7 +167,7 @@ package enum Files {
         return status
     }
 
-    /// The bytes of a `struct stat`, with which a deputy answers `Deputy.Action.status`.
+    /// The bytes of a `struct stat`, with which a privileged helper answers `PrivilegedHelper.Action.status`.
     package static func statusBytes(of path: String, flags: Int32) throws(SyscallError) -> [UInt8] {
         withUnsafeBytes(of: try Self.status(of: path, flags: flags & AT_SYMLINK_NOFOLLOW)) { Array($0) }
     }

@@ -122,7 +122,7 @@ package struct Program: Sendable {
     private func check(_ outcome: Child.Outcome) throws {
         guard outcome.status != 0 else { return }
         let lines = String(decoding: outcome.errors, as: UTF8.self).split(separator: "\n").prefix(5)
-        throw ProgramError(program: self.name, status: outcome.status, complaint: lines.joined(separator: "; "))
+        throw ProgramError(program: self.name, status: outcome.status, errorOutput: lines.joined(separator: "; "))
     }
 
     private func complete(_ run: ChildRun) async throws -> Child.Outcome {

@@ -5,10 +5,10 @@ package struct ProgramError: Error, Sendable, CustomStringConvertible {
     /// The exit code, or 128 + the number of the signal that ended it.
     package var status: Int32
     /// The first lines of its standard error, joined into one.
-    package var complaint: String
+    package var errorOutput: String
 
-    /// The program, its status and its complaint.
+    /// The program, its status and its error output.
     package var description: String {
-        "\(self.program): exit status \(self.status)" + (self.complaint.isEmpty ? "" : ": \(self.complaint)")
+        "\(self.program): exit status \(self.status)" + (self.errorOutput.isEmpty ? "" : ": \(self.errorOutput)")
     }
 }

@@ -7,7 +7,7 @@ struct LogAllowance: Sendable {
     private let linesMax: Int
     private var windowStart: Instant?
     private var lines = 0
-    private var refusals = 0
+    private var droppedCount = 0
 
     init(linesMax: Int) { self.linesMax = linesMax }
 
@@ -18,11 +18,11 @@ struct LogAllowance: Sendable {
             self.lines = 0
         }
         guard self.lines < self.linesMax else {
-            self.refusals += 1
+            self.droppedCount += 1
             return nil
         }
         self.lines += 1
-        defer { self.refusals = 0 }
-        return self.refusals
+        defer { self.droppedCount = 0 }
+        return self.droppedCount
     }
 }

@@ -24,7 +24,7 @@ package final class LogSink: Sendable {
     private let hasPriorities: Bool
     private let write: @Sendable ([UInt8]) -> Void
     private let allowances = Mutex<[Topic: LogAllowance]>([:])
-    private let ledgers = Mutex<[Topic: FailureLedger]>([:])
+    private let trackers = Mutex<[Topic: FailureTracker]>([:])
 
     /// True if standard error is connected to systemd's journal, as systemd.exec(5) says to find out.
     package static var isJournalConnected: Bool {
@@ -81,22 +81,22 @@ package final class LogSink: Sendable {
         self.write(self.hasPriorities ? Array("<\(Self.priority(of: level))>".utf8) + line : line)
     }
 
-    /// Records a failure in the ledger of its activity.
-    func fail(_ object: String, in topic: Topic, cause: String, logAfter: Duration) -> FailureLedger.Report? {
+    /// Records a failure in the tracker of its activity.
+    func fail(_ object: String, in topic: Topic, cause: String, logAfter: Duration) -> FailureTracker.Report? {
         let now = self.clock.steady()
-        return self.ledgers.withLock {
-            $0[topic, default: FailureLedger()].fail(object, cause: cause, logAfter: logAfter, now: now)
+        return self.trackers.withLock {
+            $0[topic, default: FailureTracker()].fail(object, cause: cause, logAfter: logAfter, now: now)
         }
     }
 
-    /// Takes an object out of the ledger of an activity. The object is only evaluated if that has failures.
-    func end(_ object: () -> String, in topic: Topic) -> FailureLedger.Report? {
-        guard self.ledgers.withLock({ $0[topic]?.isEmpty == false }) else { return nil }
+    /// Takes an object out of the tracker of an activity. The object is only evaluated if that has failures.
+    func end(_ object: () -> String, in topic: Topic) -> FailureTracker.Report? {
+        guard self.trackers.withLock({ $0[topic]?.isEmpty == false }) else { return nil }
         let object = object()
         let now = self.clock.steady()
-        return self.ledgers.withLock { ledgers in
-            defer { ledgers[topic]?.sweep(now: now) }
-            return ledgers[topic]?.end(object, now: now)
+        return self.trackers.withLock { trackers in
+            defer { trackers[topic]?.sweep(now: now) }
+            return trackers[topic]?.end(object, now: now)
         }
     }
 

@@ -2,11 +2,11 @@ internal import Core
 package import Logging
 
 /// The lines for work that is tried again and again. Its loop reports the outcome of every attempt, and a
-/// `FailureLedger` chooses the few that are logged at the default level.
+/// `FailureTracker` chooses the few that are logged at the default level.
 ///
 /// An activity is a phrase that follows "failed to", such as "pull image".
 extension Logger {
-    /// Holds the ledgers of loggers with other handlers than ours, as those of the libraries' users have.
+    /// Holds the trackers of loggers with other handlers than ours, as those of the libraries' users have.
     private static let foreignSink = LogSink()
 
     private var sink: LogSink { (self.handler as? LineLogHandler)?.sink ?? Self.foreignSink }
@@ -35,7 +35,7 @@ extension Logger {
     ) {
         guard !Task.isCancelled, !(cause is CancellationError) else { return }
         let cause = "\(cause)"
-        if holdsUpLoop { Loop.addObstacle(to: activity) { "failed to \(activity): \(cause)" } }
+        if holdsUpLoop { Loop.addBlocker(to: activity) { "failed to \(activity): \(cause)" } }
         var fields: Metadata = [LogKey.error: .string(cause)]
         if !object.isEmpty { fields["object"] = .string(object) }
         guard let report = self.sink.fail(object, in: self.topic(activity), cause: cause, logAfter: logAfter)
@@ -57,7 +57,7 @@ extension Logger {
     }
 
     private func end(_ activity: StaticString, of object: () -> String, saying words: String?) {
-        Loop.removeObstacle(to: activity)
+        Loop.removeBlocker(to: activity)
         guard let report = self.sink.end(object, in: self.topic(activity)), let words
         else { return }
         var fields = report.fields
@@ -66,7 +66,7 @@ extension Logger {
     }
 }
 
-extension FailureLedger.Report {
+extension FailureTracker.Report {
     fileprivate var fields: Logger.Metadata {
         let duration = DurationText.rounded(.seconds(self.duration.components.seconds))
         return ["failures": "\(self.failures)", LogKey.duration: .string(duration)]

@@ -1,7 +1,7 @@
 /// An error from evaluating a request. Nothing has been changed when it is thrown, except for `.storage`,
 /// `.corrupt` and `.damaged`.
 package struct MVCCError: Error, Sendable {
-    /// The kind of refusal.
+    /// The kind of error.
     package enum Code: String, Sendable, CaseIterable {
         /// The revision is compacted away.
         case compacted
@@ -25,7 +25,7 @@ package struct MVCCError: Error, Sendable {
         case storage
     }
 
-    /// The kind of refusal.
+    /// The kind of error.
     package var code: Code
     /// A description of the rejected request.
     package var message: String

@@ -2,11 +2,11 @@
 package struct RaftMessage: Hashable, Sendable {
     /// The request or response in a message.
     package enum Body: Hashable, Sendable {
-        /// A vote request, or a pre-vote request if `isTrial`, with the candidate's last entry. `isForced` means that
+        /// A vote request, or a pre-vote request if `isPreVote`, with the candidate's last entry. `isForced` means that
         /// the leader asked for the election, so having a leader is no reason to refuse.
-        case voteRequest(lastIndex: LogIndex, lastTerm: Term, isTrial: Bool, isForced: Bool)
+        case voteRequest(lastIndex: LogIndex, lastTerm: Term, isPreVote: Bool, isForced: Bool)
         /// The response to `voteRequest`.
-        case voteResponse(granted: Bool, isTrial: Bool)
+        case voteResponse(granted: Bool, isPreVote: Bool)
         /// The entries that follow (`previousIndex`, `previousTerm`), and the leader's commit index.
         case append(previousIndex: LogIndex, previousTerm: Term, entries: [LogEntry], commitIndex: LogIndex)
         /// The log now equals the leader's up to `matchIndex`.

@@ -5,7 +5,7 @@ extension RaftNode {
         self.role = .preCandidate
         self.leader = nil
         self.resetElectionTimer()
-        self.startBallot(isTrial: true)
+        self.startBallot(isPreVote: true)
     }
 
     /// Starts an election. `isForced` means that the leader asked for it, so having a leader is no reason to refuse.
@@ -17,42 +17,42 @@ extension RaftNode {
         self.leader = nil
         self.forgetProposals()
         self.resetElectionTimer()
-        self.startBallot(isTrial: false, isForced: isForced)
+        self.startBallot(isPreVote: false, isForced: isForced)
     }
 
-    private mutating func startBallot(isTrial: Bool, isForced: Bool = false) {
+    private mutating func startBallot(isPreVote: Bool, isForced: Bool = false) {
         self.votes = [:]
-        self.askForVotes(isTrial: isTrial, isForced: isForced)
+        self.askForVotes(isPreVote: isPreVote, isForced: isForced)
         // For a sole voter, its own vote decides the ballot at once.
-        self.didVote(self.id, granted: true, isTrial: isTrial)
+        self.didVote(self.id, granted: true, isPreVote: isPreVote)
     }
 
     /// Asks again the voters that have not answered: a message was lost, or they ignored it because they still followed
     /// the old leader. Otherwise a whole election timeout would be wasted.
     mutating func repeatBallot() {
         guard self.role != .follower, self.electionElapsed.isMultiple(of: self.settings.heartbeatTicks) else { return }
-        self.askForVotes(isTrial: self.role == .preCandidate, isForced: false)
+        self.askForVotes(isPreVote: self.role == .preCandidate, isForced: false)
     }
 
-    private mutating func askForVotes(isTrial: Bool, isForced: Bool) {
-        let term = isTrial ? self.term.next : self.term
+    private mutating func askForVotes(isPreVote: Bool, isForced: Bool) {
+        let term = isPreVote ? self.term.next : self.term
         for peer in self.membership.voting where peer != self.id && self.votes[peer] == nil {
             let request = RaftMessage.Body.voteRequest(
                 lastIndex: self.log.lastIndex,
                 lastTerm: self.log.lastTerm,
-                isTrial: isTrial,
+                isPreVote: isPreVote,
                 isForced: isForced
             )
             self.send(request, to: peer, term: term)
         }
     }
 
-    mutating func didVote(_ peer: NodeID, granted: Bool, isTrial: Bool) {
-        guard self.role == (isTrial ? .preCandidate : .candidate) else { return }
+    mutating func didVote(_ peer: NodeID, granted: Bool, isPreVote: Bool) {
+        guard self.role == (isPreVote ? .preCandidate : .candidate) else { return }
         self.votes[peer] = self.votes[peer] ?? granted
         let votes = self.votes
         if self.membership.isQuorum(Set(votes.filter(\.value).keys)) {
-            if isTrial {
+            if isPreVote {
                 self.becomeCandidate()
             } else {
                 self.becomeLeader()

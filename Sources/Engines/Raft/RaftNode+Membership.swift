@@ -6,11 +6,11 @@ extension RaftNode {
     package mutating func propose(
         membership target: Membership,
         context: [UInt8]
-    ) throws(RaftRefusal) -> (term: Term, index: LogIndex) {
-        guard self.role == .leader else { throw RaftRefusal(.notLeader) }
-        guard self.transfer == nil else { throw RaftRefusal(.transferUnderway) }
-        guard !target.voters.isEmpty, !target.isJoint else { throw RaftRefusal(.invalid) }
-        guard self.mayChangeMembership, !self.membership.isJoint else { throw RaftRefusal(.changeUnderway) }
+    ) throws(RaftRequestError) -> (term: Term, index: LogIndex) {
+        guard self.role == .leader else { throw RaftRequestError(.notLeader) }
+        guard self.transfer == nil else { throw RaftRequestError(.transferUnderway) }
+        guard !target.voters.isEmpty, !target.isJoint else { throw RaftRequestError(.invalid) }
+        guard self.mayChangeMembership, !self.membership.isJoint else { throw RaftRequestError(.changeUnderway) }
         let change = MembershipChange(membership: self.membership.step(to: target), context: context)
         let entry = self.appendOwn(.membership, change.encoded())
         return (entry.term, entry.index)

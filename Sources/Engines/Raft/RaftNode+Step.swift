@@ -16,12 +16,12 @@ extension RaftNode {
     /// Processes a message of the current term.
     private mutating func stepCurrent(_ message: RaftMessage) throws(RaftError) {
         switch message.body {
-        case .voteRequest(let lastIndex, let lastTerm, let isTrial, _):
-            self.answerVote(message, lastIndex: lastIndex, lastTerm: lastTerm, isTrial: isTrial)
-        case .voteResponse(let granted, let isTrial):
+        case .voteRequest(let lastIndex, let lastTerm, let isPreVote, _):
+            self.answerVote(message, lastIndex: lastIndex, lastTerm: lastTerm, isPreVote: isPreVote)
+        case .voteResponse(let granted, let isPreVote):
             // A pre-vote is granted for one term: a late one from an earlier ballot says nothing about this one.
-            if isTrial, granted, message.term != self.term.next { return }
-            self.didVote(message.from, granted: granted, isTrial: isTrial)
+            if isPreVote, granted, message.term != self.term.next { return }
+            self.didVote(message.from, granted: granted, isPreVote: isPreVote)
         case .append(let previousIndex, let previousTerm, let entries, let commitIndex):
             self.follow(message.from)
             try self.append(
@@ -56,14 +56,14 @@ extension RaftNode {
     /// Returns true if a message with a higher term should be handled; adopts the term where the rules say so.
     private mutating func acceptsNewerTerm(of message: RaftMessage) -> Bool {
         switch message.body {
-        case .voteRequest(_, _, let isTrial, let isForced):
+        case .voteRequest(_, _, let isPreVote, let isForced):
             // A member that hears from a leader does not help to replace it (dissertation §4.2.3).
             let hearsLeader = self.leader != nil && self.electionElapsed < self.settings.electionTicks
             if hearsLeader && !isForced { return false }
-            if !isTrial { self.becomeFollower(term: message.term, leader: nil) }
-        case .voteResponse(let granted, let isTrial):
+            if !isPreVote { self.becomeFollower(term: message.term, leader: nil) }
+        case .voteResponse(let granted, let isPreVote):
             // A granted pre-vote carries the proposed term, which has not begun.
-            if !(isTrial && granted) { self.becomeFollower(term: message.term, leader: nil) }
+            if !(isPreVote && granted) { self.becomeFollower(term: message.term, leader: nil) }
         case .append, .heartbeat, .snapshot, .timeoutNow:
             self.becomeFollower(term: message.term, leader: message.from)
         case .appendAccepted, .appendRejected, .heartbeatResponse, .proposal, .readRequest, .readResponse:
@@ -78,8 +78,8 @@ extension RaftNode {
         case .append, .heartbeat, .snapshot:
             // Only the term of this answer matters: it makes the former leader step down (Raft §5.1).
             self.send(.appendRejected(previousIndex: .zero, hintIndex: .zero), to: message.from)
-        case .voteRequest(_, _, isTrial: true, _):
-            self.send(.voteResponse(granted: false, isTrial: true), to: message.from)
+        case .voteRequest(_, _, isPreVote: true, _):
+            self.send(.voteResponse(granted: false, isPreVote: true), to: message.from)
         case .readRequest(let id):
             self.answerRead(id, for: message.from)
         case .voteRequest, .voteResponse, .appendAccepted, .appendRejected, .heartbeatResponse, .readResponse,
@@ -90,20 +90,20 @@ extension RaftNode {
         }
     }
 
-    private mutating func answerVote(_ message: RaftMessage, lastIndex: LogIndex, lastTerm: Term, isTrial: Bool) {
+    private mutating func answerVote(_ message: RaftMessage, lastIndex: LogIndex, lastTerm: Term, isPreVote: Bool) {
         // There is one vote in a term, which a repeated request gets again (Raft §5.2). A pre-vote for a later term
         // binds nobody, so any number may be granted.
         let isFree = self.vote == message.from || (self.vote == nil && self.leader == nil)
-        let mayVote = isTrial ? message.term > self.term || isFree : isFree
+        let mayVote = isPreVote ? message.term > self.term || isFree : isFree
         // The winner then has every committed entry, since it was elected by a majority (Raft §5.4.1).
         let granted = mayVote && self.log.isUpToDate(lastIndex: lastIndex, lastTerm: lastTerm)
-        if granted && !isTrial {
+        if granted && !isPreVote {
             self.vote = message.from
             self.resetElectionTimer()
         }
-        // A granted pre-vote names the proposed term, by which the candidate knows its ballot. A refusal names this
+        // A granted pre-vote names the proposed term, by which the candidate knows its ballot. A rejection names this
         // term, so that a candidate that is behind catches up.
         let term = granted ? message.term : self.term
-        self.send(.voteResponse(granted: granted, isTrial: isTrial), to: message.from, term: term)
+        self.send(.voteResponse(granted: granted, isPreVote: isPreVote), to: message.from, term: term)
     }
 }

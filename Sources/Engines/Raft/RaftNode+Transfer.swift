@@ -3,12 +3,12 @@ extension RaftNode {
     /// Transfers leadership: brings the target up to date, then tells it to start an election at once.
     ///
     /// No commands are accepted during the transfer. It is abandoned after an election timeout.
-    package mutating func transferLeadership(to target: NodeID) throws(RaftRefusal) {
-        guard self.role == .leader else { throw RaftRefusal(.notLeader) }
+    package mutating func transferLeadership(to target: NodeID) throws(RaftRequestError) {
+        guard self.role == .leader else { throw RaftRequestError(.notLeader) }
         guard target != self.id, self.membership.isVoter(target), self.progress[target] != nil else {
-            throw RaftRefusal(.invalid)
+            throw RaftRequestError(.invalid)
         }
-        guard self.transfer == nil || self.transfer?.target == target else { throw RaftRefusal(.transferUnderway) }
+        guard self.transfer == nil || self.transfer?.target == target else { throw RaftRequestError(.transferUnderway) }
         self.transfer = (target, self.now + self.settings.electionTicks)
         self.continueTransfer()
     }

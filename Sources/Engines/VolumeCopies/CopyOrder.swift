@@ -8,7 +8,7 @@ package struct CopyOrder: Codable, Hashable, Sendable {
         /// Makes the copy the live one, which the node must not have yet.
         case activate(generation: Int64)
         /// The same by a person's choice: the live copy is set aside for it.
-        case revive(generation: Int64)
+        case recover(generation: Int64)
         /// Moves the copy to a `replaced` place, from which only a person erases it.
         case setAside
         /// Withdraws the choice of a restored copy.
@@ -22,13 +22,19 @@ package struct CopyOrder: Codable, Hashable, Sendable {
         /// Erases the data of a copy that has moved away, but not its record.
         case eraseData
         case erase
+
+        private enum CodingKeys: String, CodingKey {
+            case activate, setAside, unchoose, keep, seal, depart, eraseData, erase
+            // Orders go to nodes of other releases, which know this key.
+            case recover = "revive"
+        }
     }
 
     package var volume: String
     package var place: CopyPlace
     package var generation: Int64
     package var action: Action
-    /// The owner that a revived copy gets; nil to leave it as it is.
+    /// The owner that a recovered copy gets; nil to leave it as it is.
     package var owner: VolumeOwner?
 
     /// Makes the order for a copy as it was seen.
@@ -52,7 +58,7 @@ package struct CopyOrder: Codable, Hashable, Sendable {
             guard copy.place == .live || copies[.live] == nil else { throw .changed }
             if copy.place == .restored { copy.isStandIn = !copy.isChosen }
             return try plan.activating(copy, as: generation)
-        case .revive(let generation):
+        case .recover(let generation):
             guard copies[.live]?.isInUse != true else { throw .inUse }
             copy.isStandIn = false
             return try (copy.place == .live ? [] : plan.vacating(.live)) + plan.activating(copy, as: generation)
@@ -83,7 +89,7 @@ extension CopyOrder.Action {
     package var isPartOfMove: Bool {
         switch self {
         case .seal, .depart: true
-        case .activate, .revive, .setAside, .unchoose, .keep, .eraseData, .erase: false
+        case .activate, .recover, .setAside, .unchoose, .keep, .eraseData, .erase: false
         }
     }
 }

@@ -9,7 +9,7 @@ package struct LocalVolumeState: Hashable, Sendable {
 
     package var binding: VolumeBinding
     package var copies: [PlacedCopy]
-    /// The copies on other nodes that have another owner than a revived volume. None of them is used or changed, but
+    /// The copies on other nodes that have another owner than a recovered volume. None of them is used or changed, but
     /// no older copy takes its place either: a person may have handed the volume on since the store's backup.
     package var foreignCopies: [PlacedCopy]
     /// The nodes of the cluster whose copies are unknown.
@@ -101,7 +101,7 @@ package struct LocalVolumeState: Hashable, Sendable {
 
     /// Returns the binding that asks for a copy to become the live one. Its generation keeps pods from all copies until
     /// that has happened, even from one that an order under way makes live.
-    package func binding(reviving chosen: PlacedCopy) -> VolumeBinding {
+    package func binding(recovering chosen: PlacedCopy) -> VolumeBinding {
         var binding = self.binding
         binding.node = chosen.node
         binding.generation = self.leapingGeneration.plus(1)
@@ -116,7 +116,7 @@ package struct LocalVolumeState: Hashable, Sendable {
         guard let copy = self.own[wish.place], copy.generation == wish.generation, copy.hasData,
             self.live?.isInUse != true
         else { return self.write { $0.wish = nil } }
-        return self.order(.revive(generation: self.leapingGeneration), for: copy)
+        return self.order(.recover(generation: self.leapingGeneration), for: copy)
     }
 
     private func stepForChoice() -> VolumeDecision.Step? {

@@ -1,6 +1,6 @@
 /// The one who gets a volume's data back after its deletion.
 package struct VolumeOwner: Codable, Hashable, Sendable {
-    /// The PVC for which the volume was made or revived, as `NAMESPACE/NAME`; empty if that is unknown.
+    /// The PVC for which the volume was made or recovered, as `NAMESPACE/NAME`; empty if that is unknown.
     package var claim: String
     /// The first UID of its namespace, since another tenant may have had one of that name; empty if it is unknown.
     package var tenant: String

@@ -101,7 +101,7 @@ final class ControllerRunner<C: Controller>: Sendable {
         await self.waitForSync()
         await withDiscardingTaskGroup { group in
             await self.loop.run {
-                Loop.setObstacle(to: "write", self.outage.withLock { $0.cause })
+                Loop.setBlocker(to: "write", self.outage.withLock { $0.cause })
                 guard self.queue.withLock({ $0.processingCount }) < Self.workersMax else { return .onChange }
                 let now = self.clock.now()
                 switch self.queue.withLock({ $0.next(now: now) }) {
@@ -190,7 +190,7 @@ final class ControllerRunner<C: Controller>: Sendable {
                     skip.requeue(at: now + Quarantine.retryInterval)
                     return skip
                 }
-                if let refusal = self.refusal(of: key, in: world) { return refusal }
+                if let rejection = self.rejection(of: key, in: world) { return rejection }
                 return work.run {
                     work.passFailPoint()
                     return controller.reconcile(key, world.checked(by: check), now: now)
@@ -216,16 +216,16 @@ final class ControllerRunner<C: Controller>: Sendable {
     }
 
     /// Skips an object that does not decode, which the controller would take for deleted.
-    private func refusal(of key: C.Key, in world: borrowing World) -> Reconciliation? {
+    private func rejection(of key: C.Key, in world: borrowing World) -> Reconciliation? {
         guard let key = key as? ObjectKey else { return nil }
         for scope in self.scopes {
             guard let error = world.decodingError(of: key, in: scope), let message = world[scope][key] else { continue }
-            var refusal = Reconciliation()
+            var rejection = Reconciliation()
             let object = CoreV1.ObjectReference(to: message)
-            refusal.events = [
+            rejection.events = [
                 EventNote(object: object, type: .warning, reason: "DecodingFailed", message: error.reason)
             ]
-            return refusal
+            return rejection
         }
         return nil
     }

@@ -5,7 +5,7 @@
 /// ```swift
 /// var result = Reconciliation()
 /// result.conclusion = { failure in
-///     if let refusal = failure?.cause as? StatusError, refusal.isForbidden { print("A quota may be used up.") }
+///     if let error = failure?.cause as? StatusError, error.isForbidden { print("A quota may be used up.") }
 ///     return nil
 /// }
 /// ```

@@ -102,7 +102,7 @@ public struct TestAPIServer: Sendable {
     ) async throws -> T {
         try await Self.poll(for: "\(T.groupVersionKind.kind) \(key)", timeout: timeout) {
             let object = try await self.client.get(type, namespace: key.namespace.nonEmpty, name: key.name)
-            guard condition(object) else { throw try Self.complaint(about: object) }
+            guard condition(object) else { throw try Self.conditionError(about: object) }
             return object
         }
     }
@@ -122,14 +122,14 @@ public struct TestAPIServer: Sendable {
         try await Self.poll(for: "the deletion of \(T.groupVersionKind.kind) \(key)", timeout: timeout) {
             do {
                 let object = try await self.client.get(type, namespace: key.namespace.nonEmpty, name: key.name)
-                throw try Self.complaint(about: object)
+                throw try Self.conditionError(about: object)
             } catch let error as StatusError where error.isNotFound {
                 return
             }
         }
     }
 
-    private static func complaint(about object: some KubernetesObject) throws -> TestClusterError {
+    private static func conditionError(about object: some KubernetesObject) throws -> TestClusterError {
         var object = object
         object.metadata.managedFields = []
         return TestClusterError("its last state was\n\(try object.yaml())")

@@ -82,7 +82,7 @@ package final class AccessReviewer: Sendable {
         if let known = self.state.withLock({ $0.tokens.answer(to: TextKey(token), at: now) }) { return known }
         do {
             let review = try await client.create(AuthenticationV1.TokenReview { $0.spec.token = token })
-            // Refusals are not cached, because a token may just be too new for the API server's cache.
+            // Denials are not cached, because a token may just be too new for the API server's cache.
             guard review.status.authenticated else { return nil }
             let user = review.status.user
             self.state.withLock { $0.tokens.keep(user, to: TextKey(token), until: now + self.lifetimes.token) }

@@ -30,8 +30,8 @@ package struct TunnelAgent: Sendable {
 
     private static let silenceMax = TunnelProtocol.heartbeatInterval * 3
     private static let connectTimeout = Duration.seconds(5)
-    /// The pause after a refusal, as by a server of an earlier release.
-    private static let refusalPause = Duration.seconds(30)
+    /// The pause after a rejection, as by a server of an earlier release.
+    private static let rejectionPause = Duration.seconds(30)
     private static let lineBytesMax = 1024
 
     private let address: IPAddress
@@ -65,7 +65,7 @@ package struct TunnelAgent: Sendable {
                     }
                 } catch {
                     try Task.checkCancellation()
-                    if error is Refused { pause = Self.refusalPause }
+                    if error is Refused { pause = Self.rejectionPause }
                     self.logger.failed(to: "keep the tunnel", "\(self.endpoint)", cause: error, logAfter: .seconds(60))
                 }
                 try await self.clock.sleep(for: pause)

@@ -43,7 +43,7 @@ package struct CELProgram: Sendable {
         var literals = CELLiteralCheck(source: source)
         literals.check(self.expression)
         try Self.refuse(literals.issues)
-        if let fault = literals.fault { throw CELCompileError(issues: [], constantFault: fault) }
+        if let firstError = literals.firstError { throw CELCompileError(issues: [], constantError: firstError) }
         self.folded = self.expression.folded
         self.regexes = literals.regexes
         self.functions = environment.functions

@@ -48,7 +48,7 @@ package enum DurationText {
 
     /// Nanoseconds, as Go's `time.ParseDuration` reads them: exact, with parts of a nanosecond cut off.
     package static func parse(_ text: String) throws(ParseError) -> Int64 {
-        func refusal(_ reason: String) -> ParseError { ParseError(message: "time: \(reason) duration \"\(text)\"") }
+        func parseError(_ reason: String) -> ParseError { ParseError(message: "time: \(reason) duration \"\(text)\"") }
         var rest = [UInt8](text.utf8)[...]
         let isNegative = rest.first == UInt8(ascii: "-")
         if isNegative || rest.first == UInt8(ascii: "+") { rest.removeFirst() }
@@ -58,18 +58,18 @@ package enum DurationText {
             let number = rest.prefix(while: Self.isNumeric)
             let whole = number.prefix { $0 != Self.point }
             let fraction = number.dropFirst(whole.count + 1)
-            guard whole.count + fraction.count > 0, !fraction.contains(Self.point) else { throw refusal("invalid") }
+            guard whole.count + fraction.count > 0, !fraction.contains(Self.point) else { throw parseError("invalid") }
             let suffix = rest[number.endIndex...].prefix { !Self.isNumeric($0) }
             rest = rest[suffix.endIndex...]
             let name = String(decoding: suffix, as: UTF8.self)
             guard let unit = Self.units[name] else {
-                throw refusal(name.isEmpty ? "missing unit in" : "unknown unit \"\(name)\" in")
+                throw parseError(name.isEmpty ? "missing unit in" : "unknown unit \"\(name)\" in")
             }
             let part = fraction.reversed().reduce(Int64(0)) { ($0 + Int64($1 - UInt8(ascii: "0")) * unit) / 10 }
             let room = Int64.max - total - part
             guard let count = whole.isEmpty ? 0 : Int64(String(decoding: whole, as: UTF8.self)), room >= 0,
                 count <= room / unit
-            else { throw refusal("invalid") }
+            else { throw parseError("invalid") }
             total += count * unit + part
         } while !rest.isEmpty
         return isNegative ? -total : total

@@ -102,13 +102,13 @@ extension Setting: ReflectedSetting {
             if isPath, json.string?.hasPrefix("~") == true {
                 throw InvalidSetting("begins with ~, which only a shell expands: write the whole path")
             }
-            if let objection = rule?.objection(value) { throw InvalidSetting(objection) }
+            if let reason = rule?.validate(value) { throw InvalidSetting(reason) }
             return (rule?.normalize(value) ?? value).json
         }
     }
 
     func load(_ entry: SettingEntry?, as descriptor: SettingDescriptor) {
-        let value = entry.flatMap { $0.fault == nil ? try? Value(json: $0.value) : nil }
+        let value = entry.flatMap { $0.validationError == nil ? try? Value(json: $0.value) : nil }
         self.cell.state.withLock { $0 = State(value: value ?? $0.value, descriptor: descriptor, entry: entry) }
     }
 }

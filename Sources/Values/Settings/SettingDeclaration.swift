@@ -90,14 +90,14 @@ package struct SettingTraits: OptionSet, Sendable {
 /// A limit on the values of a setting, beyond those of its type.
 package struct SettingRule<Value: SettingValue>: Sendable {
     /// Returns the end of a sentence for a value that is not allowed, and else nil.
-    package let objection: @Sendable (Value) -> String?
+    package let validate: @Sendable (Value) -> String?
     /// The same limit as keywords of a JSON schema, as far as those can express it.
     private(set) var limits = JSONObject()
     private(set) var normalize: @Sendable (Value) -> Value = { $0 }
 
-    /// - Parameter objection: returns nil for a good value, and else the end of a sentence that begins with the
+    /// - Parameter validate: returns nil for a good value, and else the end of a sentence that begins with the
     ///   setting and its value, such as "is odd".
-    package init(_ objection: @escaping @Sendable (Value) -> String?) { self.objection = objection }
+    package init(_ validate: @escaping @Sendable (Value) -> String?) { self.validate = validate }
 
     /// Allows all values, and gives those that mean the same one spelling, in which they are compared and saved.
     package static func normalizing(_ normalize: @escaping @Sendable (Value) -> Value) -> Self {

@@ -16,8 +16,8 @@ extension SettingDescriptor {
         return text.isEmpty || value.string != nil ? self.meaning(of: value, isFromFlag: true, in: directory) : value
     }
 
-    /// Returns the objection to a flag's text that an unset variable in a script has probably left empty.
-    func objection(toEmpty text: String) -> String? {
+    /// Returns the problem with a flag's text that an unset variable in a script has probably left empty.
+    func problem(withEmpty text: String) -> String? {
         guard self.traits.contains(.neverEmpty) else { return nil }
         if text.isEmpty { return "is empty; `martlet config unset` goes back to a default" }
         if case .list = self.form, ",\(text),".contains(",,") { return "\(text) has an empty item" }

@@ -74,8 +74,8 @@ package indirect enum SettingForm: Sendable {
         return isAmbiguous || Self.container(in: joined) != nil ? value.text : joined
     }
 
-    /// Returns the fault of a string that stands for a number, a boolean, a list or a map, with that value.
-    func faultOfQuotes(in value: JSONValue) -> (meant: JSONValue, objection: String)? {
+    /// Returns the problem of a string that stands for a number, a boolean, a list or a map, with that value.
+    func quotingMistake(in value: JSONValue) -> (meant: JSONValue, reason: String)? {
         guard let meant = value.string.map(self.value), meant.string == nil else { return nil }
         let isScalar = meant.array == nil && meant.object == nil
         return (meant, "is a string: " + (isScalar ? "remove the quotes" : "write \(meant.text.prefix(200))"))

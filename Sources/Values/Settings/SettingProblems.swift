@@ -12,9 +12,9 @@ package struct SettingProblems: Sendable {
 
     /// Adds a problem of a setting. It is left out if a value that it mentions was wrong by itself, since the check
     /// has then seen the default instead.
-    package mutating func add(_ subject: any AnySetting, _ objection: SettingPhrase, item: String? = nil) {
-        guard ([subject] + objection.settings).allSatisfy({ $0.entry?.fault == nil }) else { return }
-        self.add(subject.problem(objection, item: item), at: subject.entry?.origin)
+    package mutating func add(_ subject: any AnySetting, _ reason: SettingPhrase, item: String? = nil) {
+        guard ([subject] + reason.settings).allSatisfy({ $0.entry?.validationError == nil }) else { return }
+        self.add(subject.problem(reason, item: item), at: subject.entry?.origin)
     }
 
     /// Adds a problem that is a whole sentence already.
@@ -81,20 +81,20 @@ package struct SettingPhrase: ExpressibleByStringInterpolation, StringInterpolat
 extension AnySetting {
     /// Returns a sentence about this setting's value, in the terms in which the user has set it.
     /// - Parameters:
-    ///   - objection: the words that follow the setting and its value.
+    ///   - reason: the words that follow the setting and its value.
     ///   - item: the part of the value that is meant, if it is not the whole.
-    package func problem(_ objection: SettingPhrase, item: String? = nil) -> String {
+    package func problem(_ reason: SettingPhrase, item: String? = nil) -> String {
         let text = item ?? self.descriptor.form.text(of: self.json)
         let isPlain = !text.isEmpty && !text.utf8.contains { $0 <= 0x20 || $0 == 0x7F }
         let value = (isPlain ? text : JSONValue.string(text).text).prefix(200)
-        let involved: [any AnySetting] = [self] + objection.settings
+        let involved: [any AnySetting] = [self] + reason.settings
         // A default is wrong only because of another setting, which then gives the place.
         guard let place = involved.compactMap(\.entry).first?.origin.place else {
-            return "\(self.flag) \(value) \(objection.withFlags)" + involved.map(\.note).joined()
+            return "\(self.flag) \(value) \(reason.withFlags)" + involved.map(\.note).joined()
         }
         let notes = involved.filter { $0.entry?.origin == .saved }.map(\.note)
         let shown = self.entry == nil ? "\(value) (the default)" : "\(value)"
-        return "\(place): \(self.descriptor.key) \(shown) \(objection.withKeys)" + notes.joined()
+        return "\(place): \(self.descriptor.key) \(shown) \(reason.withKeys)" + notes.joined()
     }
 
     /// A line for the end of a message that names the flag, which says where else the value is from. It begins with a

@@ -39,13 +39,13 @@ extension SettingValue {
 /// The reason why a setting cannot have a value.
 package struct InvalidSetting: Error, Sendable {
     /// The end of a sentence that begins with the setting and its value, such as "is not an integer".
-    package var objection: String
+    package var reason: String
     /// The part of the value that is meant, if it is not the whole.
     package var item: String?
 
     /// Creates the error.
-    package init(_ objection: String, item: String? = nil) {
-        self.objection = objection
+    package init(_ reason: String, item: String? = nil) {
+        self.reason = reason
         self.item = item
     }
 }
@@ -157,7 +157,7 @@ extension Array: SettingValue where Element: SettingValue {
             do throws(InvalidSetting) {
                 return try Element(json: item)
             } catch {
-                throw InvalidSetting(error.objection, item: Element.form.text(of: item))
+                throw InvalidSetting(error.reason, item: Element.form.text(of: item))
             }
         }
     }
@@ -185,8 +185,8 @@ extension Dictionary: SettingValue where Key == String, Value: SettingValue {
                 let fromNumber = member.value.integer.map { Value.form.value(of: "\($0)") }
                 self[member.key] = try Value(json: fromNumber ?? member.value)
             } catch {
-                let objection = Value.form.faultOfQuotes(in: member.value)?.objection ?? error.objection
-                throw InvalidSetting(objection, item: "\(member.key)=\(Value.form.text(of: member.value))")
+                let reason = Value.form.quotingMistake(in: member.value)?.reason ?? error.reason
+                throw InvalidSetting(reason, item: "\(member.key)=\(Value.form.text(of: member.value))")
             }
         }
     }

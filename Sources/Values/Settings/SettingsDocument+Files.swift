@@ -58,7 +58,7 @@ extension SettingsDocument {
             do throws(InvalidSetting) {
                 target = try Root.substitute(for: setting.flag, text: text)
             } catch {
-                return self.otherProblems.add(subject.problem("\(error.objection)"), at: origin)
+                return self.otherProblems.add(subject.problem("\(error.reason)"), at: origin)
             }
             value = target?.form.value(of: text) ?? value
         }
@@ -68,9 +68,9 @@ extension SettingsDocument {
         guard let other, !other.value.isNull, !target.traits.contains(.repeatable),
             other.value != self.value(of: target)
         else { return }
-        let objection: SettingPhrase =
+        let reason: SettingPhrase =
             "contradicts \(other.origin.place ?? ""), which has \(target.form.text(of: other.value))"
-        self.otherProblems.add(subject.problem(objection), at: origin)
+        self.otherProblems.add(subject.problem(reason), at: origin)
     }
 
     /// Sets a value, or adds its items to those that a repeatable setting has.
@@ -85,7 +85,7 @@ extension SettingsDocument {
             for member in added.members { former[member.key] = member.value }
             value = .object(former)
         // A later value must not hide a mistake in an earlier one.
-        case (.some, _) where self.entries[setting]?.fault != nil: return
+        case (.some, _) where self.entries[setting]?.validationError != nil: return
         default: break
         }
         self.set(setting, to: value, origin: origin)

@@ -45,8 +45,8 @@ extension SettingsDocument {
         var setting = Root.schema.setting(flag: flag)
         if setting == nil { setting = try Root.substitute(for: flag, text: text) }
         guard let setting else { return }
-        if let objection = setting.objection(toEmpty: text) {
-            return self.otherProblems.add("\(setting.shortFlag) \(objection)", at: .flag)
+        if let problem = setting.problem(withEmpty: text) {
+            return self.otherProblems.add("\(setting.shortFlag) \(problem)", at: .flag)
         }
         let isOneItem =
             setting.traits.contains(.oneItemPerFlag) && !text.isEmpty && SettingForm.container(in: text) == nil

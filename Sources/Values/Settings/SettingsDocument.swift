@@ -23,7 +23,7 @@ package struct SettingEntry: Sendable {
     /// The source.
     package var origin: SettingOrigin
     /// The reason why the setting cannot have this value; nil if it can.
-    var fault: InvalidSetting?
+    var validationError: InvalidSetting?
 }
 
 /// The settings that one source sets, or several that were merged: a file, a command line, or what was saved.
@@ -72,11 +72,11 @@ package struct SettingsDocument<Root: SettingsRoot>: Sendable {
             }
             if !value.isNull { entry.value = try setting.normalize(value) }
         } catch {
-            entry.fault = error
-            if origin.place != nil, let (meant, objection) = setting.form.faultOfQuotes(in: value),
+            entry.validationError = error
+            if origin.place != nil, let (meant, reason) = setting.form.quotingMistake(in: value),
                 (try? setting.normalize(meant)) != nil
             {
-                entry.fault = InvalidSetting(objection)
+                entry.validationError = InvalidSetting(reason)
             }
         }
         self.entries[setting] = entry
@@ -113,9 +113,9 @@ package struct SettingsDocument<Root: SettingsRoot>: Sendable {
     package var problems: SettingProblems {
         var problems = self.otherProblems
         for (setting, entry) in self.entries.sorted(by: { $0.key < $1.key }) {
-            guard let fault = entry.fault else { continue }
+            guard let validationError = entry.validationError else { continue }
             let subject = DocumentSetting(descriptor: setting, entry: entry)
-            problems.add(subject.problem("\(fault.objection)", item: fault.item), at: entry.origin)
+            problems.add(subject.problem("\(validationError.reason)", item: validationError.item), at: entry.origin)
         }
         // Each hint takes long, and a file of another kind has many unknown keys.
         for (key, _, origin) in self.unknown.prefix(SettingProblems.countMax + 1) {

@@ -211,7 +211,7 @@ struct PartAdmissionTests {
             try await eventually { try await ask("serviceaccounts/bot/token", forVault).status == 201 }
             #expect(try await TestServer.send(node, "GET", Self.core + "serviceaccounts/bot").status == 200)
             #expect(try await TestServer.send(node, "GET", Self.core + "serviceaccounts/other").status == 403)
-            try await Self.expectRefusals(of: node, on: server)
+            try await Self.expectRejections(of: node, on: server)
             let foreign = try await ask("pods/other/eviction", Self.eviction("other"))
             let reason = #"pods "other" is forbidden: node "mine" can only evict pods with spec.nodeName set to itself"#
             #expect(foreign["message"]?.string == reason)
@@ -222,7 +222,7 @@ struct PartAdmissionTests {
     }
 
     /// A node gains no claim, no owner and no certificate of another node.
-    private static func expectRefusals(of node: HTTPClient, on server: TestServer) async throws {
+    private static func expectRejections(of node: HTTPClient, on server: TestServer) async throws {
         try await server.make("/api/v1/nodes", #"{"metadata":{"name":"mine"}}"#)
         let owner = #"{"metadata":{"ownerReferences":[{"apiVersion":"v1","kind":"Node","name":"a","uid":"b"}]}}"#
         let claim = #"{"status":{"resourceClaimStatuses":[{"name":"a","resourceClaimName":"b"}]}}"#

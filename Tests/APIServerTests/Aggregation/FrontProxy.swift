@@ -25,7 +25,7 @@ struct FrontProxy {
             certificatePEM: self.identity.certificatePEM,
             privateKeyPEM: self.identity.privateKeyPEM
         )
-        var proxy = ProxyAuthentication(authorityPEM: self.authority.certificatePEM)
+        var proxy = ProxyAuthentication(caPEM: self.authority.certificatePEM)
         proxy.allowedNames = [Self.name]
         configuration.proxyAuthentication = proxy
     }

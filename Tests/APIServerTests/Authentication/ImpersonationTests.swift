@@ -67,7 +67,7 @@ struct ImpersonationTests {
 
     @Test func ordinaryClientsCannotPassForTheProxy() throws {
         let pem = try CertificateAuthority(commonName: "both", now: SystemWallClock().now()).certificatePEM
-        var proxy = ProxyAuthentication(authorityPEM: pem)
+        var proxy = ProxyAuthentication(caPEM: pem)
         #expect(throws: ConfigurationError.self) { try ProxyAuthenticator(proxy, clientAuthoritiesPEM: pem) }
         proxy.allowedNames = ["proxy"]
         _ = try ProxyAuthenticator(proxy, clientAuthoritiesPEM: pem)

@@ -16,12 +16,12 @@ final class OpenIDProvider: Sendable {
     }
 
     let url: String
-    let authorityPEM: String
+    let caPEM: String
     private let state: Mutex<State>
 
-    private init(_ url: String, _ authorityPEM: String, _ state: State) {
+    private init(_ url: String, _ caPEM: String, _ state: State) {
         self.url = url
-        self.authorityPEM = authorityPEM
+        self.caPEM = caPEM
         self.state = Mutex(state)
     }
 
@@ -72,7 +72,7 @@ final class OpenIDProvider: Sendable {
         issuer: [(String, JSONValue)] = []
     ) -> JSONValue {
         var about: JSONObject = [
-            "url": .string(self.url), "certificateAuthority": .string(self.authorityPEM),
+            "url": .string(self.url), "certificateAuthority": .string(self.caPEM),
             "audiences": .array(audiences.map(JSONValue.string)),
         ]
         for (name, value) in issuer { about[name] = value }
@@ -90,7 +90,7 @@ final class OpenIDProvider: Sendable {
 }
 
 extension TestServer {
-    /// Whom the server takes the bearer of a token for: the review, or a refusal.
+    /// Whom the server takes the bearer of a token for: the review, or a rejection.
     func whoAmI(_ token: String) async throws -> TestResponse {
         let nobody = try Self.client(self.port, self.authority, user: nil)
         let path = "/apis/authentication.k8s.io/v1/selfsubjectreviews"

@@ -105,7 +105,7 @@ struct ReloadTests {
         )
         try await ConfigurationText.with(old.certificatePEM) { file in
             try await TestServer.run(store: MemoryStore()) {
-                $0.proxyAuthentication = ProxyAuthentication(authorityPEM: old.certificatePEM)
+                $0.proxyAuthentication = ProxyAuthentication(caPEM: old.certificatePEM)
                 $0.files.proxyAuthority = file.path
                 $0.ownObjectsInterval = .milliseconds(100)
             } _: { server in
@@ -158,7 +158,7 @@ struct ReloadTests {
         } _: { url in
             let kubeconfig = try Kubeconfig(
                 clusterName: "hook",
-                cluster: Kubeconfig.Cluster(server: url, certificateAuthorityPEM: authority.certificatePEM),
+                cluster: Kubeconfig.Cluster(server: url, caPEM: authority.certificatePEM),
                 userName: "server",
                 user: Kubeconfig.User(token: "t")
             ).yaml()

@@ -31,7 +31,7 @@ struct CustomSchemaTests {
         try await server.send("POST", self.tabs + query, CustomDefinition.object("x", spec: spec))
     }
 
-    /// The texts of the causes of a refusal.
+    /// The texts of the causes of a rejection.
     private func causes(_ server: TestServer, _ spec: String) async throws -> [String] {
         let refused = try await self.create(server, spec)
         #expect(refused.status == 422)

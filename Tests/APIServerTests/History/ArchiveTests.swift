@@ -250,8 +250,8 @@ struct ArchiveTests {
     @Test(arguments: [false, true]) func aFullStoreGivesUpTheArchive(isExternal: Bool) async throws {
         let store = MemoryStore()
         let history = try await Self.outgrownHistory(of: store)
-        store.obstacle.withLock { $0 = "database space exceeded" }
-        store.hidesObstacle.withLock { $0 = isExternal }
+        store.blocker.withLock { $0 = "database space exceeded" }
+        store.hidesBlocker.withLock { $0 = isExternal }
         let revision = try await store.currentRevision()
         try await Self.compact(history)
         #expect(store.state.withLock(\.compacted) == revision)

@@ -42,10 +42,10 @@ struct FullStoreTests {
 
     @Test func presentValuesRefuseWritesUntilTheyAreDeleted() async throws {
         try await Self.withStore { store in
-            let refusal = await #expect(throws: StoreError.self) {
+            let error = await #expect(throws: StoreError.self) {
                 for key: UInt8 in 1...30 { _ = try await store.put([key], Self.large) }
             }
-            #expect(refusal?.code == .noSpace)
+            #expect(error?.code == .noSpace)
             #expect(try await store.base.makeRoom() == false, "a refused write has nothing to wait for")
             for key: UInt8 in 1...5 { _ = try await store.delete([key], expectedModRevision: nil) }
             _ = try await store.put([1], Self.large)

@@ -137,7 +137,7 @@ struct RetentionTests {
     @Test func aFullStoreGivesUpItsHistory() async throws {
         let scene = Scene(HistoryRetention())
         let revisions = try await scene.write(times: 6)
-        scene.store.obstacle.withLock { $0 = "the disk is full" }
+        scene.store.blocker.withLock { $0 = "the disk is full" }
         try await scene.compactor.compact(horizon: revisions[4])
         #expect(await scene.readable(revisions) == revisions.suffix(2))
         #expect(try await scene.history.timeline().oldest.revision == revisions[4])

@@ -39,7 +39,7 @@ struct Kubectl {
             clusterName: "test",
             cluster: .init(
                 server: "https://127.0.0.1:\(server.port)",
-                certificateAuthorityPEM: server.authority.certificatePEM
+                caPEM: server.authority.certificatePEM
             ),
             userName: "admin",
             user: .init(clientCertificatePEM: pair.certificatePEM, clientKeyPEM: pair.privateKeyPEM)

@@ -86,7 +86,7 @@ struct ResourceMetricsTests {
         ("GET", "/namespaces/default/nodes/n", 404, "the server could not find the requested resource"),
         ("GET", "/pods/web", 404, "the server could not find the requested resource"),
     ])
-    func refusalsAreThoseOfMetricsServer(_ method: String, _ path: String, _ status: Int, _ message: String)
+    func rejectionsAreThoseOfMetricsServer(_ method: String, _ path: String, _ status: Int, _ message: String)
         async throws
     {
         try await Self.run { server in

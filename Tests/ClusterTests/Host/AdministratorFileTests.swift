@@ -11,7 +11,7 @@ struct AdministratorFileTests {
 
     private func write(_ names: String...) throws {
         var file = Kubeconfig()
-        for name in names { file.clusters[name] = .init(server: "https://\(name)", certificateAuthorityPEM: name) }
+        for name in names { file.clusters[name] = .init(server: "https://\(name)", caPEM: name) }
         try file.write(to: self.path)
     }
 

@@ -22,23 +22,23 @@ struct FileGrantsTests {
         try Files.makeDirectories(layout.pki)
         try Files.write(Array("key: \(root)/other.key".utf8), to: "\(layout.pki)/own.yaml")
         options.apiServer.audit.policyFile = "\(layout.pki)/own.yaml"
-        func allows(_ role: ProcessRole, _ request: Deputy.Request) -> Bool {
+        func allows(_ role: ProcessRole, _ request: PrivilegedHelper.Request) -> Bool {
             var grants = FileGrants(options, role: role)
             return grants.allows(request)
         }
-        func reading(_ path: String) -> Deputy.Request { Deputy.Request(.open, path) }
+        func reading(_ path: String) -> PrivilegedHelper.Request { PrivilegedHelper.Request(.open, path) }
 
         #expect(allows(.api, reading("\(root)/hook.key")))
         #expect(allows(.api, reading("\(layout.pki)/ca.key")))
-        #expect(allows(.api, Deputy.Request(.replace, layout.otherMembers.path)))
+        #expect(allows(.api, PrivilegedHelper.Request(.replace, layout.otherMembers.path)))
         #expect(allows(.controllers, reading("\(layout.manifests)/a.yaml")))
         for path in ["\(root)/other.key", root, "\(layout.pki)/../volumes", layout.volumes, layout.pki + "x"] {
             #expect(!allows(.api, reading(path)), "\(path)")
         }
-        #expect(!allows(.api, Deputy.Request(.open, "\(root)/hook.key", flags: OpenFlags.writeOnly.rawValue)))
-        #expect(!allows(.api, Deputy.Request(.replace, "\(layout.manifests)/a.yaml")))
-        #expect(!allows(.api, Deputy.Request(.connect, layout.runtimeSocket)))
+        #expect(!allows(.api, PrivilegedHelper.Request(.open, "\(root)/hook.key", flags: OpenFlags.writeOnly.rawValue)))
+        #expect(!allows(.api, PrivilegedHelper.Request(.replace, "\(layout.manifests)/a.yaml")))
+        #expect(!allows(.api, PrivilegedHelper.Request(.connect, layout.runtimeSocket)))
         #expect(!allows(.controllers, reading("\(layout.pki)/ca.key")))
-        #expect(!allows(.controllers, Deputy.Request(.replace, layout.otherMembers.path)))
+        #expect(!allows(.controllers, PrivilegedHelper.Request(.replace, layout.otherMembers.path)))
     }
 }

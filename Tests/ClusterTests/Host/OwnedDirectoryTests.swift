@@ -158,14 +158,14 @@ struct OwnedDirectoryTests {
         defer { try? FileManager.default.removeItem(atPath: self.root) }
         let options = try self.options()
         var file = Kubeconfig()
-        file.clusters["martlet"] = .init(server: "https://127.0.0.1:6443", certificateAuthorityPEM: "x")
+        file.clusters["martlet"] = .init(server: "https://127.0.0.1:6443", caPEM: "x")
         try file.write(to: options.kubeconfig)
         #expect(try ResetPlan(options).kubeconfig == nil)
         try self.claim(options)
         #expect(try ResetPlan(options).kubeconfig == options.kubeconfig)
         try self.write("data/pki/ca.crt")
         #expect(try ResetPlan(options).kubeconfig == options.kubeconfig)
-        file.clusters["martlet"]?.certificateAuthorityPEM = "y"
+        file.clusters["martlet"]?.caPEM = "y"
         try file.write(to: options.kubeconfig)
         #expect(try ResetPlan(options).kubeconfig == nil)
     }

@@ -67,7 +67,7 @@ struct ProcessSupervisionTests {
         let path = FileManager.default.temporaryDirectory.path + "/martlet-\(UUID().uuidString)"
         defer { try? FileManager.default.removeItem(atPath: path) }
         let directory = CrashDirectory(path: path, build: "one")
-        var ledger = CrashLedger()
+        var ledger = CrashHistory()
         let suspect = try #require(CrashSuspect(fields: ["kubelet", "Role", "u1", "", "default", "a\n\"b"]))
         ledger.record(suspect, now: SystemWallClock().now())
         try directory.save(ledger)
@@ -76,6 +76,6 @@ struct ProcessSupervisionTests {
         let kept = ([100] + Array(121..<140)).map { "\($0).txt" }
         #expect(try Files.names(in: path).sorted() == kept + ["objects.json"])
         #expect(try directory.ledger() == ledger)
-        #expect(try CrashDirectory(path: path, build: "two").ledger() == CrashLedger())
+        #expect(try CrashDirectory(path: path, build: "two").ledger() == CrashHistory())
     }
 }

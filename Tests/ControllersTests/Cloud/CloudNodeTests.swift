@@ -76,7 +76,7 @@ struct CloudNodeTests {
     }
 
     @Test func aNodeStaysTaintedWhileTheProviderAnswersNonsense() {
-        let faults: [(String, (inout CloudV1.GetInstanceResponse) -> Void)] = [
+        let corruptions: [(String, (inout CloudV1.GetInstanceResponse) -> Void)] = [
             ("unknown instance state 0", { $0 = CloudV1.GetInstanceResponse() }),
             ("unknown instance state 9", { $0.state = .init(rawValue: 9) }),
             ("instance not found", { $0.state = .instanceStateGone }),
@@ -86,7 +86,7 @@ struct CloudNodeTests {
             ("that matches ip: 10.0.0.1", { $0.addresses.removeLast() }),
             ("invalid label", { $0.zone = "two words" }),
         ]
-        for (text, spoil) in faults {
+        for (text, spoil) in corruptions {
             var answer = Self.instance
             spoil(&answer)
             self.cloud.instances["a"] = answer

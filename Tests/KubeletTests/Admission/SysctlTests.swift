@@ -22,31 +22,33 @@ struct SysctlTests {
 
     @Test(arguments: ["kernel.shm_rmid_forced", "net.ipv4.tcp_rmem", "net/ipv4/tcp_syncookies"])
     func harmlessOnesAreAllowed(_ name: String) {
-        #expect(SysctlAllowList().refusal(of: Self.pod(name)) == nil)
+        #expect(SysctlAllowList().rejection(of: Self.pod(name)) == nil)
     }
 
     @Test(arguments: [
         ("kernel.core_pattern", "kernel.core_pattern"), ("kernel/core_pattern", "kernel.core_pattern"),
         ("net.core.somaxconn", "net.core.somaxconn"), ("vm.swappiness", "vm.swappiness"), ("", ""),
     ]) func othersAreNot(_ name: String, _ shown: String) {
-        let refusal = SysctlAllowList().refusal(of: Self.pod(name))
-        #expect(refusal?.reason == "SysctlForbidden")
-        #expect(refusal?.message == "Pod was rejected: forbidden sysctl: \"\(shown)\" not allowlisted")
+        let rejection = SysctlAllowList().rejection(of: Self.pod(name))
+        #expect(rejection?.reason == "SysctlForbidden")
+        #expect(rejection?.message == "Pod was rejected: forbidden sysctl: \"\(shown)\" not allowlisted")
     }
 
     @Test func theHostsOwnAreNobodys() {
         let onHost = Self.pod("net.ipv4.tcp_syncookies") { $0.spec.hostNetwork = true }
         let text = "Pod was rejected: forbidden sysctl: \"net.ipv4.tcp_syncookies\" not allowed with host Net enabled"
-        #expect(SysctlAllowList().refusal(of: onHost)?.message == text)
+        #expect(SysctlAllowList().rejection(of: onHost)?.message == text)
         let sharing = Self.pod("kernel.shm_rmid_forced") { $0.spec.hostIPC = true }
-        #expect(SysctlAllowList().refusal(of: sharing)?.message.hasSuffix("not allowed with host IPC enabled") == true)
+        #expect(
+            SysctlAllowList().rejection(of: sharing)?.message.hasSuffix("not allowed with host IPC enabled") == true
+        )
     }
 
     @Test func theOwnerAllowsMore() throws {
         let list = try SysctlAllowList(unsafe: ["kernel.msg*", "net.core.somaxconn"])
-        #expect(list.refusal(of: Self.pod("kernel.msgmax")) == nil)
-        #expect(list.refusal(of: Self.pod("net.core.somaxconn")) == nil)
-        #expect(list.refusal(of: Self.pod("net.core.rmem_max")) != nil)
+        #expect(list.rejection(of: Self.pod("kernel.msgmax")) == nil)
+        #expect(list.rejection(of: Self.pod("net.core.somaxconn")) == nil)
+        #expect(list.rejection(of: Self.pod("net.core.rmem_max")) != nil)
         #expect(throws: OperationError("the sysctls \"kernel.core_pattern\" are not known to be namespaced")) {
             try SysctlAllowList(unsafe: ["kernel.core_pattern"])
         }

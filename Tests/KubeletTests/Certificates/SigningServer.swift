@@ -133,7 +133,7 @@ struct SigningServer: Sendable {
             clusterName: "c",
             cluster: .init(
                 server: "https://127.0.0.1:\(self.port)",
-                certificateAuthorityPEM: self.authority.certificatePEM
+                caPEM: self.authority.certificatePEM
             ),
             userName: "u",
             user: .init(token: Self.token)

@@ -68,7 +68,7 @@ final class ClaimManagerTests: Sendable {
     private func withDriver(_ body: () async throws -> Void) async throws {
         try Files.makeDirectories(self.directory)
         let router = GRPCRouter()
-        let beta = DriverLedger.Instance(driver: "d.io", socket: "", version: "v1beta1")
+        let beta = DriverTable.Instance(driver: "d.io", socket: "", version: "v1beta1")
         router.register(beta.method(DRAPluginAPI.DRAPluginService.nodePrepareResources)) { request, _ in
             let uid = request.claims[0].uid
             self.calls.withLock { $0.append("prepare \(uid)") }

@@ -100,10 +100,10 @@ import Wire
             #expect(access.devices.map(\.containerPath) == ["/dev/widget"])
             #expect(access.names == ["example.com/widget=c"])
 
-            let refusal = await resources.admit(Self.pod("two", count: 2))
-            #expect(refusal?.reason == "UnexpectedAdmissionError")
+            let rejection = await resources.admit(Self.pod("two", count: 2))
+            #expect(rejection?.reason == "UnexpectedAdmissionError")
             #expect(
-                refusal?.message
+                rejection?.message
                     == "Pod was rejected: Allocate failed due to requested number of devices unavailable for "
                     + "example.com/widget. Requested: 2, Available: 1, which is unexpected"
             )
@@ -126,8 +126,8 @@ import Wire
             running.cancel()
             _ = try? await running.value
             try await eventually { devices.amounts[Self.resource].map { $0 == (1, 0) } ?? false }
-            let refusal = await Self.resources(devices).admit(Self.pod("two", count: 1))
-            #expect(refusal?.message.contains("no healthy devices present") == true)
+            let rejection = await Self.resources(devices).admit(Self.pod("two", count: 1))
+            #expect(rejection?.message.contains("no healthy devices present") == true)
         }
         // The next kubelet knows who has what before any plugin is back, and asks nobody.
         try await self.withManager(scratch) { devices, plugin, group in
@@ -149,14 +149,14 @@ import Wire
         ("example.com/widget", "v1", "requested API version \"v1\" is not supported by kubelet."),
         ("cpu", "v1beta1", "the ResourceName \"cpu\" is invalid"),
         ("kubernetes.io/x", "v1beta1", "the ResourceName \"kubernetes.io/x\" is invalid"),
-    ]) func whatCannotBeIsRefused(_ resource: String, _ version: String, _ complaint: String) async throws {
+    ]) func whatCannotBeIsRefused(_ resource: String, _ version: String, _ message: String) async throws {
         let scratch = try self.scratch()
         defer { try? Files.removeTree(scratch) }
         try await self.withManager(scratch) { devices, plugin, _ in
             let error = await #expect(throws: GRPCStatus.self) {
                 try await plugin.register(resource, version: version)
             }
-            #expect(error?.message.hasPrefix(complaint) == true)
+            #expect(error?.message.hasPrefix(message) == true)
             #expect(devices.amounts.isEmpty)
         }
     }

@@ -76,24 +76,24 @@ struct EvictionChoiceTests {
     @Test func shortNodeLetsInWhomItCan() {
         let modest = Self.pod("p", request: "1Mi")
         let greedy = Self.pod("p")
-        #expect(PodAdmission.refusal(of: greedy, under: []) == nil)
-        #expect(PodAdmission.refusal(of: modest, under: [.memory]) == nil)
+        #expect(PodAdmission.rejection(of: greedy, under: []) == nil)
+        #expect(PodAdmission.rejection(of: modest, under: [.memory]) == nil)
         #expect(
-            PodAdmission.refusal(of: greedy, under: [.memory])?.message
+            PodAdmission.rejection(of: greedy, under: [.memory])?.message
                 == "Pod was rejected: The node had condition: [MemoryPressure]. "
         )
         #expect(
-            PodAdmission.refusal(of: modest, under: [.memory, .disk])?.message
+            PodAdmission.rejection(of: modest, under: [.memory, .disk])?.message
                 == "Pod was rejected: The node had condition: [DiskPressure MemoryPressure]. "
         )
-        #expect(PodAdmission.refusal(of: Self.pod("p", priority: 2_000_001_000), under: [.disk]) == nil)
+        #expect(PodAdmission.rejection(of: Self.pod("p", priority: 2_000_001_000), under: [.disk]) == nil)
         var tolerant = greedy
         tolerant.spec.tolerations = [CoreV1.Toleration { $0.operator = "Exists" }]
-        #expect(PodAdmission.refusal(of: tolerant, under: [.memory]) == nil)
-        #expect(PodAdmission.refusal(of: tolerant, under: [.pid]) != nil)
+        #expect(PodAdmission.rejection(of: tolerant, under: [.memory]) == nil)
+        #expect(PodAdmission.rejection(of: tolerant, under: [.pid]) != nil)
         var started = greedy
         started.status.startTime = MetaV1.Time(Instant(nanosecondsSinceEpoch: 1))
-        #expect(PodAdmission.refusal(of: started, under: [.disk]) == nil)
+        #expect(PodAdmission.rejection(of: started, under: [.disk]) == nil)
     }
 
     @Test func limitsOnTheDiskAreKept() {

@@ -58,7 +58,7 @@ struct ExtremePodTests {
             for container in allocated.spec.allContainers { _ = try Self.config(of: container, in: allocated) }
             let shares = CgroupSettings.pod(allocated, Self.configuration, pageSizes: []).cpuShares
             #expect(shares.map { (2...262_144).contains($0) } == true, "seed \(seed)")
-            _ = NodeFit(node: CoreV1.Node(), others: pods).refusal(of: allocated)
+            _ = NodeFit(node: CoreV1.Node(), others: pods).rejection(of: allocated)
             pods.append(allocated)
 
             pod.status = CoreV1.Pod(underlying: extremes.distorted(pod.underlying)).status
@@ -80,7 +80,7 @@ struct ExtremePodTests {
                 var node = SimulatedPod(unseen: pod)
                 node.sandboxFailures = ["not yet"]
                 node.feed(.desired(pod))
-                _ = NodeFit(node: CoreV1.Node(), others: [pod]).refusal(of: pod)
+                _ = NodeFit(node: CoreV1.Node(), others: [pod]).rejection(of: pod)
                 _ = CgroupSettings.pod(pod, Self.configuration, pageSizes: [])
                 _ = ReferencedObjects.all(of: pod.spec)
                 _ = StatusManager.merge(node.status, over: pod.status)

@@ -18,7 +18,7 @@ struct PodRunnerTests {
             let runner = PodRunner(makePod("old"), tools: tools)
             runner.send(.desired(makePod("new")))
             await withTaskGroup(of: Void.self) { group in
-                group.addTask { await runner.run(refusal: nil) }
+                group.addTask { await runner.run(rejection: nil) }
                 // By the first look at the runtime all that was known before has been told.
                 for await _ in looks { break }
                 runner.send(.objectDeleted)

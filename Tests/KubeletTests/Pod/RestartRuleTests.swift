@@ -88,8 +88,8 @@ struct RestartRuleTests {
 
     @Test func aNodeWithoutTheFeatureRejectsThePod() {
         let gates = FeatureGates(without: [.restartAllContainersOnContainerExits])
-        #expect(PodAdmission.refusal(of: Self.pod(restartsAll: true), by: gates)?.reason == "PodFeatureUnsupported")
-        #expect(PodAdmission.refusal(of: Self.pod(restartsAll: false), by: gates) == nil)
+        #expect(PodAdmission.rejection(of: Self.pod(restartsAll: true), by: gates)?.reason == "PodFeatureUnsupported")
+        #expect(PodAdmission.rejection(of: Self.pod(restartsAll: false), by: gates) == nil)
     }
 
     @Test func aLostInitContainerStaysCompleted() {

@@ -45,9 +45,9 @@ struct ResizeQueueTests {
         var configuration = Kubelet.Configuration(nodeName: "n", nodeIPs: ["10.0.0.1"], runtimeSocketPath: "")
         let old = Self.pod("p", cpu: 1, isGuaranteed: true)
         let new = Self.pod("p", cpu: 2, isGuaranteed: true)
-        #expect(PodAdmission.obstacle(toResize: old.spec, to: new.spec, configuration)?.label == nil)
+        #expect(PodAdmission.blocker(ofResizeFrom: old.spec, to: new.spec, configuration)?.label == nil)
         configuration.givesOutCPUs = true
-        #expect(PodAdmission.obstacle(toResize: old.spec, to: new.spec, configuration)?.label != nil)
+        #expect(PodAdmission.blocker(ofResizeFrom: old.spec, to: new.spec, configuration)?.label != nil)
         #expect(CgroupSettings.pod(old, configuration, pageSizes: []).cpuQuotaMicroseconds == -1)
     }
 }

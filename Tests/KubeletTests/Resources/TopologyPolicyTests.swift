@@ -60,9 +60,9 @@ struct TopologyPolicyTests {
             )
         }
         // One node has two CPUs to give, the other one: three must come from both.
-        let refusal = await resources(.container).admit(CPUTests.pod("p", ["a": "3"]))
-        #expect(refusal?.reason == "TopologyAffinityError")
-        #expect(refusal?.message == "Pod was rejected: Resources cannot be allocated with Topology locality")
+        let rejection = await resources(.container).admit(CPUTests.pod("p", ["a": "3"]))
+        #expect(rejection?.reason == "TopologyAffinityError")
+        #expect(rejection?.message == "Pod was rejected: Resources cannot be allocated with Topology locality")
         // Each container has its place, the pod as a whole has none.
         let pair = CPUTests.pod("p", ["a": "2", "b": "1"])
         #expect(await resources(.pod).admit(pair)?.reason == "TopologyAffinityError")

@@ -38,7 +38,7 @@ struct LabelSelectorTests {
                 + "(e.g. 'example.com/MyName')"
         ),
     ])
-    func refusals(text: String, message: String) {
+    func rejections(text: String, message: String) {
         #expect(throws: SelectorError(.syntax, message)) { try LabelSelector(text) }
     }
 

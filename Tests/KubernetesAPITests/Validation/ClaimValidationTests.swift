@@ -33,13 +33,13 @@ struct ClaimValidationTests {
             let annotations = annotation.map { #""annotations":{"\#(key)":"\#($0)"},"# } ?? ""
             return text.replacing(#""name":"#, with: annotations + #""name":"#)
         }
-        func refusal(of value: String) -> [String] {
+        func rejection(of value: String) -> [String] {
             [#"metadata.annotations.\#(key): Invalid value: "\#(value)": field is immutable"#]
         }
         let old = claim(annotation: "a", field: nil)
-        #expect(try self.errors(claim(annotation: "b", field: nil), from: old) == refusal(of: "b"))
-        #expect(try self.errors(claim(annotation: nil, field: nil), from: old) == refusal(of: ""))
-        #expect(try self.errors(old, from: claim(annotation: nil, field: nil)) == refusal(of: "a"))
+        #expect(try self.errors(claim(annotation: "b", field: nil), from: old) == rejection(of: "b"))
+        #expect(try self.errors(claim(annotation: nil, field: nil), from: old) == rejection(of: ""))
+        #expect(try self.errors(old, from: claim(annotation: nil, field: nil)) == rejection(of: "a"))
         #expect(try self.errors(claim(annotation: nil, field: "a"), from: old) == [])
         #expect(try self.errors(claim(annotation: "a", field: "a"), from: old) == [])
         #expect(try self.errors(claim(annotation: "a", field: "b"), from: old).map { $0.prefix(5) } == ["spec:"])

@@ -91,7 +91,7 @@ struct PodValidationTests {
             ["spec.activeDeadlineSeconds: Invalid value: 0: must be between 1 and 2147483647, inclusive"]
         ),
     ])
-    func refusals(spec: String, expected: [String]) throws {
+    func rejections(spec: String, expected: [String]) throws {
         #expect(try self.errors(spec) == expected)
     }
 

@@ -143,7 +143,7 @@ struct ServiceValidationTests {
             ("224.0.0.1", Self.multicast), ("ff02::1", Self.multicast),
         ] as [(String, String?)]
     )
-    func endpointsAreReachable(address: String, obstacle: String?) throws {
+    func endpointsAreReachable(address: String, forbidden: String?) throws {
         let type = address.contains(":") && !address.lowercased().contains("ffff") ? "IPv6" : "IPv4"
         let slice =
             #"{"metadata":{"name":"s","namespace":"n"},"addressType":"\#(type)","ports":[],"#
@@ -153,10 +153,10 @@ struct ServiceValidationTests {
         func texts(_ field: String, _ details: String?...) -> [String] {
             details.compactMap(\.self).map { #"\#(field): Invalid value: "\#(address)": \#($0)"# }
         }
-        let sliceErrors = texts("endpoints[0].addresses[0]", mapped, long, obstacle)
+        let sliceErrors = texts("endpoints[0].addresses[0]", mapped, long, forbidden)
         #expect(try creationErrors(DiscoveryV1.EndpointSlice.self, slice) == sliceErrors)
         let endpoints = #"{"metadata":{"name":"s","namespace":"n"},"subsets":[{"addresses":[{"ip":"\#(address)"}]}]}"#
-        let errors = texts("subsets[0].addresses[0].ip", mapped, obstacle)
+        let errors = texts("subsets[0].addresses[0].ip", mapped, forbidden)
         #expect(try creationErrors(CoreV1.Endpoints.self, endpoints) == errors)
     }
 

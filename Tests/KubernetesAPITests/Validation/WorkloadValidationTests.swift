@@ -62,7 +62,7 @@ struct WorkloadValidationTests {
             ["spec.progressDeadlineSeconds: Invalid value: 5: must be greater than minReadySeconds"]
         ),
     ])
-    func deploymentRefusals(spec: String, expected: [String]) throws {
+    func deploymentRejections(spec: String, expected: [String]) throws {
         #expect(try creationErrors(AppsV1.Deployment.self, Self.deployment(spec)) == expected)
     }
 
@@ -101,7 +101,7 @@ struct WorkloadValidationTests {
     }
 
     /// Before Kubernetes 1.34, a StatefulSet could be stored with an invalid template or `serviceName`.
-    @Test func storedFaultsDoNotBlockUpdates() throws {
+    @Test func storedProblemsDoNotBlockUpdates() throws {
         func set(replicas: Int) -> String {
             """
             {"metadata":{"name":"s","namespace":"n","resourceVersion":"1"},"spec":{"replicas":\(replicas),

@@ -36,7 +36,7 @@ final class Administrator: @unchecked Sendable {
     }
 
     private func change(_ leader: StoreMember) async throws {
-        let members = leader.book.members
+        let members = leader.memberTable.members
         if let unknown = members.first(where: { self.simulation.machines[NodeID($0.id)] == nil }) {
             // It was added, though nobody was told so.
             self.join(NodeID(unknown.id), members)
@@ -68,8 +68,8 @@ final class Administrator: @unchecked Sendable {
                 await self.scheduler.sleep(.milliseconds(100))
                 guard let machine = self.simulation.machines[id], !machine.isRetired else { return }
                 guard let member = machine.serving?.member else { continue }
-                if member.book.member(id)?.name == "m\(id.rawValue)" { return }
-                guard var own = member.book.member(id) else { continue }
+                if member.memberTable.member(id)?.name == "m\(id.rawValue)" { return }
+                guard var own = member.memberTable.member(id) else { continue }
                 own.name = "m\(id.rawValue)"
                 _ = try? await member.propose(.setMember(id: id.rawValue, record: own.protobuf()))
             }

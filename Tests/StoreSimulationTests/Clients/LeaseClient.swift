@@ -43,7 +43,7 @@ final class LeaseClient: @unchecked Sendable {
         for number in 0..<1 + self.scheduler.below(3) {
             guard let member = self.simulation.drawServing()?.member else { break }
             let floor = self.simulation.truth.floor
-            let key = LeaseLedger.key(id, number)
+            let key = LeaseChecker.key(id, number)
             let put = try await member.put(key, Array("l\(id)-\(number)".utf8), expectedModRevision: nil, lease: id)
             guard case .stored(let revision) = put else { continue }
             let isLater = revision > floor

@@ -68,19 +68,19 @@ final class Machine: @unchecked Sendable {
         configuration.forcesAsEtcd = true
         self.willStart(self.directory)
         let threads = SimulatedThreads(self.scheduler, delay: .zero ... .milliseconds(40))
-        var surroundings = MemberSurroundings()
-        surroundings.logDisk = self.disk
-        surroundings.trustsMemory = self.image == nil
-        surroundings.checkRoom = { [unowned self] () throws(StorageError) in
+        var dependencies = MemberDependencies()
+        dependencies.logDisk = self.disk
+        dependencies.trustsMemory = self.image == nil
+        dependencies.checkRoom = { [unowned self] () throws(StorageError) in
             if self.lacksRoomForState { throw StorageError(.full, "write", errno: 28) }
         }
-        surroundings.peers = peers
-        surroundings.threads = threads
-        surroundings.entriesKeptForPeers = plan.entriesKeptForPeers
-        surroundings.firstNumber = self.id.rawValue << 40 | UInt64(self.startCount) << 24 | 1
+        dependencies.peers = peers
+        dependencies.threads = threads
+        dependencies.entriesKeptForPeers = plan.entriesKeptForPeers
+        dependencies.firstNumber = self.id.rawValue << 40 | UInt64(self.startCount) << 24 | 1
         self.disk.callsUntilOff = self.startCallsUntilOff
         self.startCallsUntilOff = nil
-        let opened = try OpenedMember(configuration, self.findings, surroundings: surroundings, logger: Self.logger)
+        let opened = try OpenedMember(configuration, self.findings, dependencies: dependencies, logger: Self.logger)
         let member = StoreMember(opened, configuration, logger: Self.logger)
         let incarnation = Incarnation(opened, member, threads)
         self.now = incarnation

@@ -59,7 +59,7 @@ final class SimulatedNetwork: @unchecked Sendable {
 
     private func deliver(_ message: RaftMessage, of sender: Incarnation) {
         guard self.reaches(message.from, message.to), let receiver = self.machine(message.to)?.serving else { return }
-        guard !receiver.opened.book.isRemoved(message.from) else {
+        guard !receiver.opened.memberTable.isRemoved(message.from) else {
             if self.reaches(message.to, message.from) { sender.opened.logInbox.put(.removed) }
             return
         }

@@ -23,5 +23,5 @@ final class SimulatedPeers: PeerOutbox, @unchecked Sendable {
 
     func update(_ members: [Etcd.Member]) {}
 
-    func isRemoved(_ id: NodeID) -> Bool { self.machine.now?.opened.book.isRemoved(id) ?? false }
+    func isRemoved(_ id: NodeID) -> Bool { self.machine.now?.opened.memberTable.isRemoved(id) ?? false }
 }

@@ -105,8 +105,8 @@ struct FrameSweepTests {
         }
         // The first message counts; what follows it is nobody's.
         let twice = RawCall(path: "/etcdserverpb.KV/Put", body: RawCall.framed([]) + RawCall.framed([1]) + [9])
-        let refusal = RawCall.Answer(code: .invalidArgument, message: "etcdserver: key is not provided")
-        #expect(try await twice.answer(from: port) == refusal)
+        let rejection = RawCall.Answer(code: .invalidArgument, message: "etcdserver: key is not provided")
+        #expect(try await twice.answer(from: port) == rejection)
         return methods.count
     }
 

@@ -22,7 +22,7 @@ import Wire
         ).alarms
     }
 
-    private static func refusal(_ body: () async throws -> Void) async -> GRPCStatus? {
+    private static func rejection(_ body: () async throws -> Void) async -> GRPCStatus? {
         do {
             try await body()
             return nil
@@ -78,13 +78,13 @@ import Wire
             #expect(try await Self.alarm(client, .get).map(\.alarm) == [.nospace])
             #expect(try await Self.alarm(client, .get, .corrupt).isEmpty)
             let full = GRPCStatus(.resourceExhausted, "etcdserver: mvcc: database space exceeded")
-            #expect(await Self.refusal { try await Self.put(client) } == full)
-            let grant = await Self.refusal {
+            #expect(await Self.rejection { try await Self.put(client) } == full)
+            let grant = await Self.rejection {
                 _ = try await client.call(Etcd.LeaseService.leaseGrant, Etcd.LeaseGrantRequest { $0.ttl = 60 })
             }
             #expect(grant == full)
-            #expect(await Self.refusal { try await Self.delete(client) } == nil)
-            let compact = await Self.refusal {
+            #expect(await Self.rejection { try await Self.delete(client) } == nil)
+            let compact = await Self.rejection {
                 _ = try await client.call(Etcd.KVService.compact, Etcd.CompactionRequest { $0.revision = 2 })
             }
             #expect(compact == nil)
@@ -92,7 +92,7 @@ import Wire
             #expect(status.errors == ["memberID:\(id) alarm:NOSPACE "])
             #expect(try await Self.alarm(client, .deactivate, .nospace, member: id).map(\.memberID) == [id])
             #expect(try await Self.alarm(client, .get).isEmpty)
-            #expect(await Self.refusal { try await Self.put(client) } == nil)
+            #expect(await Self.rejection { try await Self.put(client) } == nil)
         }
     }
 
@@ -100,26 +100,26 @@ import Wire
         try await kind.withClient { client in
             _ = try await Self.alarm(client, .activate, .corrupt, member: 5)
             let corrupt = GRPCStatus(.dataLoss, "etcdserver: corrupt cluster")
-            #expect(await Self.refusal { try await Self.put(client) } == corrupt)
-            #expect(await Self.refusal { try await Self.delete(client) } == corrupt)
-            let compact = await Self.refusal {
+            #expect(await Self.rejection { try await Self.put(client) } == corrupt)
+            #expect(await Self.rejection { try await Self.delete(client) } == corrupt)
+            let compact = await Self.rejection {
                 _ = try await client.call(Etcd.KVService.compact, Etcd.CompactionRequest { $0.revision = 1 })
             }
             #expect(compact == corrupt)
-            let grant = await Self.refusal {
+            let grant = await Self.rejection {
                 _ = try await client.call(Etcd.LeaseService.leaseGrant, Etcd.LeaseGrantRequest { $0.ttl = 60 })
             }
             #expect(grant == corrupt)
-            let revoke = await Self.refusal {
+            let revoke = await Self.rejection {
                 _ = try await client.call(Etcd.LeaseService.leaseRevoke, Etcd.LeaseRevokeRequest { $0.id = 77 })
             }
             #expect(revoke == corrupt)
             // What only reads is served all the same, in a transaction, too; one that may write is not.
-            #expect(await Self.refusal { try await Self.read(client) } == nil)
-            #expect(await Self.refusal { try await Self.transact(client, writes: false) } == nil)
-            #expect(await Self.refusal { try await Self.transact(client, writes: true) } == corrupt)
+            #expect(await Self.rejection { try await Self.read(client) } == nil)
+            #expect(await Self.rejection { try await Self.transact(client, writes: false) } == nil)
+            #expect(await Self.rejection { try await Self.transact(client, writes: true) } == corrupt)
             _ = try await Self.alarm(client, .deactivate, .corrupt, member: 5)
-            #expect(await Self.refusal { try await Self.put(client) } == nil)
+            #expect(await Self.rejection { try await Self.put(client) } == nil)
         }
     }
 

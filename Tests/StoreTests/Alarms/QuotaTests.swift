@@ -30,7 +30,7 @@ struct QuotaTests {
     /// Puts a value under each of `keys`, which together exceed the quota, so that no compaction can make room.
     private static func fillWithPresentValues(_ member: StoreMember) async throws {
         for key in Self.keys { _ = try? await member.put([key], [UInt8](repeating: 1, count: 50_000)) }
-        try await eventually { member.writeObstacle != nil }
+        try await eventually { member.writeBlocker != nil }
     }
 
     private static func get(_ path: String, _ port: Int) async throws -> String {
@@ -66,14 +66,14 @@ struct QuotaTests {
                 _ = try await member.makeRoom()
                 try await member.waitForSweep(through: member.currentRevision())
             }
-            #expect(member.writeObstacle != nil, "present values fill it")
+            #expect(member.writeBlocker != nil, "present values fill it")
             for key in Self.keys { _ = try await member.delete([key], expectedModRevision: nil) }
             let clock = ManualWallClock()
             async let _ = member.reclaimSpace(clock: clock)
             try await clock.waitForSleeper()
             try await member.waitForSweep(through: member.currentRevision())
             clock.advance(by: .seconds(1))
-            try await eventually { member.writeObstacle == nil }
+            try await eventually { member.writeBlocker == nil }
             _ = try await member.put([1], [1])
         }
     }
@@ -84,11 +84,11 @@ struct QuotaTests {
             try await Self.fillWithPresentValues(member)
             for key in Self.keys {
                 _ = try await member.delete([key], expectedModRevision: nil)
-                guard member.writeObstacle != nil else { continue }
+                guard member.writeBlocker != nil else { continue }
                 _ = try await member.makeRoom()
                 try await member.waitForSweep(through: member.view().numbers.compactRevision)
             }
-            try #require(member.writeObstacle == nil)
+            try #require(member.writeBlocker == nil)
             try #require(try member.state.sizeInUse() > quota / 10 * 9)
             async let _ = member.reclaimSpace(clock: ManualWallClock())
             try await eventually { try member.state.sizeInUse() < quota / 2 }

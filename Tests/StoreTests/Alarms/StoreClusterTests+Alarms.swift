@@ -10,14 +10,14 @@ extension StoreClusterTests {
             let members = cluster.members
             let client = try members[0].client()
             var last: Int64 = 0
-            let refusal = await #expect(throws: StoreError.self) {
+            let error = await #expect(throws: StoreError.self) {
                 for _ in 0..<1_000 {
                     let put = try await client.put(Array("k".utf8), [UInt8](repeating: 1, count: 50_000))
                     if case .stored(let revision) = put { last = revision }
                 }
             }
             await client.shutdown()
-            #expect(refusal?.code == .noSpace)
+            #expect(error?.code == .noSpace)
             // The alarm follows the write that filled the state.
             var alarms = ""
             for _ in 0..<50 where alarms.isEmpty {

@@ -24,8 +24,9 @@ struct AuthClient: Sendable {
         try await self.client.call(method, request, metadata: self.metadata)
     }
 
-    /// The text of the refusal; empty if there was none.
-    func refusal<Request, Response>(_ method: RPCMethod<Request, Response>, _ request: Request) async throws -> String {
+    /// The text of the rejection; empty if there was none.
+    func rejection<Request, Response>(_ method: RPCMethod<Request, Response>, _ request: Request) async throws -> String
+    {
         do {
             _ = try await self.call(method, request)
             return ""
@@ -35,7 +36,7 @@ struct AuthClient: Sendable {
     }
 
     func put(_ key: String) async throws -> String {
-        try await self.refusal(
+        try await self.rejection(
             Etcd.KVService.put,
             Etcd.PutRequest { request in
                 request.key = Array(key.utf8)
@@ -45,7 +46,7 @@ struct AuthClient: Sendable {
     }
 
     func get(_ key: String, isSerializable: Bool = false) async throws -> String {
-        try await self.refusal(
+        try await self.rejection(
             Etcd.KVService.range,
             Etcd.RangeRequest { request in
                 request.key = Array(key.utf8)
@@ -55,7 +56,7 @@ struct AuthClient: Sendable {
     }
 
     func grant(_ kind: EtcdAuth.Permission.TypeValue, _ key: String, to role: String) async throws -> String {
-        try await self.refusal(
+        try await self.rejection(
             Etcd.AuthService.roleGrantPermission,
             Etcd.AuthRoleGrantPermissionRequest { request in
                 request.name = role
@@ -69,7 +70,7 @@ struct AuthClient: Sendable {
     }
 
     func revoke(_ key: String, from role: String) async throws -> String {
-        try await self.refusal(
+        try await self.rejection(
             Etcd.AuthService.roleRevokePermission,
             Etcd.AuthRoleRevokePermissionRequest { request in
                 request.role = role
@@ -80,7 +81,7 @@ struct AuthClient: Sendable {
     }
 
     func changePassword(of user: String, to password: String) async throws -> String {
-        try await self.refusal(
+        try await self.rejection(
             Etcd.AuthService.userChangePassword,
             Etcd.AuthUserChangePasswordRequest { request in
                 request.name = user

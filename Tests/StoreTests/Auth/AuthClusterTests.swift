@@ -52,8 +52,8 @@ struct AuthClusterTests {
                 let user = AuthClient(client: nobody.client, token: token)
                 async let answer = user.get("app/a", isSerializable: true)
                 behind.signal(SIGCONT)
-                let refusal = try await answer
-                #expect(refusal.isEmpty)
+                let rejection = try await answer
+                #expect(rejection.isEmpty)
             }
         }
     }

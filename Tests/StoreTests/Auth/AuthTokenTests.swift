@@ -36,11 +36,11 @@ import Wire
                     #expect(try await stranger.put("app/a") == Self.invalid, "\(token)")
                 }
                 let ends = Etcd.AuthDisableRequest()
-                #expect(try await root.refusal(Etcd.AuthService.authDisable, ends).isEmpty)
+                #expect(try await root.rejection(Etcd.AuthService.authDisable, ends).isEmpty)
                 #expect(try await nobody.put("anything").isEmpty)
                 let request = Etcd.AuthenticateRequest { $0.name = "root" }
                 #expect(
-                    try await nobody.refusal(Etcd.AuthService.authenticate, request)
+                    try await nobody.rejection(Etcd.AuthService.authenticate, request)
                         == "etcdserver: authentication is not enabled"
                 )
             }
@@ -71,21 +71,23 @@ import Wire
                 let user = try await nobody.authenticated("u", "secret")
                 try await withThrowingTaskGroup(of: [String].self) { group in
                     group.addTask {
-                        var refusals: [String] = []
-                        for number in 0..<100 { refusals.append(try await root.grant(.read, "k\(number)", to: "app")) }
-                        return refusals
+                        var rejections: [String] = []
+                        for number in 0..<100 {
+                            rejections.append(try await root.grant(.read, "k\(number)", to: "app"))
+                        }
+                        return rejections
                     }
                     for _ in 0..<4 {
                         group.addTask {
-                            var refusals: [String] = []
+                            var rejections: [String] = []
                             for _ in 0..<100 {
-                                refusals.append(try await user.put("app/a"))
-                                refusals.append(try await user.get("app/a"))
+                                rejections.append(try await user.put("app/a"))
+                                rejections.append(try await user.get("app/a"))
                             }
-                            return refusals
+                            return rejections
                         }
                     }
-                    for try await refusals in group { #expect(Set(refusals) == [""]) }
+                    for try await rejections in group { #expect(Set(rejections) == [""]) }
                 }
                 #expect(try await user.get("k7").isEmpty)
                 #expect(try await root.revoke("app", from: "app").isEmpty)
@@ -101,13 +103,13 @@ import Wire
                 try await nobody.setUp()
                 let user = try await nobody.authenticated("u", "secret")
                 let look = Etcd.AlarmRequest { $0.action = .get }
-                #expect(try await nobody.refusal(Etcd.MaintenanceService.alarm, look).isEmpty)
+                #expect(try await nobody.rejection(Etcd.MaintenanceService.alarm, look).isEmpty)
                 let disarm = Etcd.AlarmRequest { $0.action = .deactivate }
-                #expect(try await user.refusal(Etcd.MaintenanceService.alarm, disarm) == Self.denied)
+                #expect(try await user.rejection(Etcd.MaintenanceService.alarm, disarm) == Self.denied)
                 let move = Etcd.MoveLeaderRequest { $0.targetID = 1 }
-                #expect(try await user.refusal(Etcd.MaintenanceService.moveLeader, move) == Self.denied)
+                #expect(try await user.rejection(Etcd.MaintenanceService.moveLeader, move) == Self.denied)
                 let status = Etcd.AuthStatusRequest()
-                #expect(try await user.refusal(Etcd.AuthService.authStatus, status) == Self.denied)
+                #expect(try await user.rejection(Etcd.AuthService.authStatus, status) == Self.denied)
                 let root = try await nobody.authenticated("root", "pw")
                 let answer = try await root.call(Etcd.AuthService.authStatus, status)
                 #expect(answer.enabled)

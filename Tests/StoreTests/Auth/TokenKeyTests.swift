@@ -51,8 +51,8 @@ import Wire
                     request.name = "u"
                     request.password = "secret"
                 }
-                let refusal = try await nobody.refusal(Etcd.AuthService.authenticate, request)
-                #expect(refusal == "auth: token signing attempted with verify-only key")
+                let rejection = try await nobody.rejection(Etcd.AuthService.authenticate, request)
+                #expect(rejection == "auth: token signing attempted with verify-only key")
             }
         }
     }

@@ -8,7 +8,7 @@ import Wire
 @Suite struct ConcurrencyAuthTests {
     private static let denied = "etcdserver: permission denied"
 
-    private static func lock(_ name: String, _ client: AuthClient) async throws -> (key: [UInt8], refusal: String) {
+    private static func lock(_ name: String, _ client: AuthClient) async throws -> (key: [UInt8], rejection: String) {
         do {
             let request = EtcdLock.LockRequest { $0.name = Array(name.utf8) }
             return (try await client.call(EtcdLock.LockService.lock, request).key, "")
@@ -41,27 +41,27 @@ import Wire
             let root = try await nobody.authenticated("root", "pw")
             let user = try await nobody.authenticated("u", "secret")
             let held = try await Self.lock("app/mutex", user)
-            #expect(held.refusal.isEmpty)
+            #expect(held.rejection.isEmpty)
             #expect(held.key.starts(with: Array("app/mutex/".utf8)))
-            #expect(try await Self.lock("other", user).refusal == Self.denied)
-            #expect(try await Self.lock("app/other", nobody).refusal == "etcdserver: user name is empty")
+            #expect(try await Self.lock("other", user).rejection == Self.denied)
+            #expect(try await Self.lock("app/other", nobody).rejection == "etcdserver: user name is empty")
             #expect(try await Self.count("other", root) == 0)
 
             // Who may write but not look at the line does not stand in it.
             #expect(try await root.grant(.write, "blind", to: "app").isEmpty)
-            #expect(try await Self.lock("blind", user).refusal == Self.denied)
+            #expect(try await Self.lock("blind", user).rejection == Self.denied)
             #expect(try await root.grant(.read, "seen", to: "app").isEmpty)
-            #expect(try await Self.lock("seen", user).refusal == Self.denied)
+            #expect(try await Self.lock("seen", user).rejection == Self.denied)
             #expect(try await Self.count("blind", root) + Self.count("seen", root) == 0)
 
             let others = try await Self.lock("other", root)
             let unlock = EtcdLock.UnlockRequest { $0.key = others.key }
-            #expect(try await user.refusal(EtcdLock.LockService.unlock, unlock) == Self.denied)
-            #expect(try await root.refusal(EtcdLock.LockService.unlock, unlock).isEmpty)
+            #expect(try await user.rejection(EtcdLock.LockService.unlock, unlock) == Self.denied)
+            #expect(try await root.rejection(EtcdLock.LockService.unlock, unlock).isEmpty)
             let own = EtcdLock.UnlockRequest { $0.key = held.key }
-            #expect(try await user.refusal(EtcdLock.LockService.unlock, own).isEmpty)
+            #expect(try await user.rejection(EtcdLock.LockService.unlock, own).isEmpty)
             let stranger = AuthClient(client: client, token: "stranger.1")
-            #expect(try await Self.lock("app/mutex", stranger).refusal == "etcdserver: invalid auth token")
+            #expect(try await Self.lock("app/mutex", stranger).rejection == "etcdserver: invalid auth token")
         }
     }
 
@@ -73,20 +73,20 @@ import Wire
             let user = try await nobody.authenticated("u", "secret")
             let service = EtcdElection.ElectionService.self
             let won = try await user.call(service.campaign, Self.campaign("app/boss", "me")).leader
-            #expect(try await user.refusal(service.campaign, Self.campaign("other", "me")) == Self.denied)
+            #expect(try await user.rejection(service.campaign, Self.campaign("other", "me")) == Self.denied)
             let ruling = try await root.call(service.campaign, Self.campaign("other", "root")).leader
-            for (name, refusal) in [("app/boss", ""), ("other", Self.denied)] {
+            for (name, rejection) in [("app/boss", ""), ("other", Self.denied)] {
                 let request = EtcdElection.LeaderRequest { $0.name = Array(name.utf8) }
-                #expect(try await user.refusal(service.leader, request) == refusal, "\(name)")
+                #expect(try await user.rejection(service.leader, request) == rejection, "\(name)")
             }
-            for (leader, refusal) in [(won, ""), (ruling, Self.denied)] {
+            for (leader, rejection) in [(won, ""), (ruling, Self.denied)] {
                 let proclaim = EtcdElection.ProclaimRequest { request in
                     request.leader = leader
                     request.value = [1]
                 }
-                #expect(try await user.refusal(service.proclaim, proclaim) == refusal)
+                #expect(try await user.rejection(service.proclaim, proclaim) == rejection)
                 let resign = EtcdElection.ResignRequest { $0.leader = leader }
-                #expect(try await user.refusal(service.resign, resign) == refusal)
+                #expect(try await user.rejection(service.resign, resign) == rejection)
             }
             #expect(try await Self.count("app/boss", root) == 0)
             #expect(try await Self.count("other", root) == 1)

@@ -7,7 +7,7 @@ import Wire
 @testable import Store
 
 /// A value that rots on the disk is refused by name. The rest of the store goes on, writes included, and so does the
-/// process; the value is mended by writing it anew.
+/// process; the value is repaired by writing it anew.
 @Suite struct DamagedValueTests {
     private static let key = Array("/rotten".utf8)
 
@@ -37,14 +37,14 @@ import Wire
     @Test func isRefusedByNameWhileAllElseGoesOn() async throws {
         let store = try await Self.rottenStore()
         try await withServedStore(dataDirectory: store.path) { port, member in
-            let refusal = await #expect(throws: StoreError.self) { try await member.get(Self.key) }
-            #expect(refusal?.code == .damaged)
+            let error = await #expect(throws: StoreError.self) { try await member.get(Self.key) }
+            #expect(error?.code == .damaged)
             let name = "\(store.path)/state/state.mdb: the value of \"/rotten\" is damaged"
-            #expect(refusal?.message.hasPrefix(name) == true, "\(refusal?.message ?? "")")
+            #expect(error?.message.hasPrefix(name) == true, "\(error?.message ?? "")")
             let list = await #expect(throws: StoreError.self) {
                 try await member.list(start: [0], end: [0], limit: 0, revision: 0)
             }
-            #expect(list?.message == refusal?.message)
+            #expect(list?.message == error?.message)
             for (key, value) in store.values { #expect(try await member.get(key).value?.value == value) }
             #expect(try await Self.health(port) == #"{"health":"false","reason":"ALARM CORRUPT"}"#)
             _ = try await member.put([1], [1])
@@ -53,7 +53,7 @@ import Wire
     }
 
     /// In a cluster somebody always watches: they are to hear of it, though what was there can not be told.
-    @Test(arguments: [false, true]) func isMendedByWritingOrDeletingIt(isDeletion: Bool) async throws {
+    @Test(arguments: [false, true]) func isRepairedByWritingOrDeletingIt(isDeletion: Bool) async throws {
         let store = try await Self.rottenStore()
         try await withServedStore(dataDirectory: store.path) { port, member in
             await #expect(throws: StoreError.self) { try await member.get(Self.key) }
@@ -86,10 +86,10 @@ import Wire
     @Test func isNamedByASnapshotAndInTheStatus() async throws {
         let store = try await Self.rottenStore()
         try await withServedStore(dataDirectory: store.path) { port, member in
-            let refusal = await #expect(throws: (any Error).self) {
+            let error = await #expect(throws: (any Error).self) {
                 try await saveSnapshot(of: port, to: store.path + "/snapshot.db")
             }
-            #expect("\(refusal as Any)".contains("/rotten"))
+            #expect("\(error as Any)".contains("/rotten"))
             #expect(member.damagedKeys == ["/rotten"])
             try await EtcdKind.withClient(of: port) { client in
                 let status = try await client.call(Etcd.MaintenanceService.status, Etcd.StatusRequest())

@@ -62,7 +62,7 @@ import Testing
                 }
             }
         }
-        // Some damage is harmless, or mended; some is not.
+        // Some damage is harmless, or repaired; some is not.
         #expect(started > 10)
         #expect(refused > 10)
     }

@@ -9,8 +9,8 @@ import Testing
         for name in names { try FileManager.default.removeItem(atPath: "\(store.path)/\(name)") }
     }
 
-    /// Opens a directory as a control plane does, which names only itself as a member. Returns the refusal, if any.
-    private static func refusal(of path: String) async throws -> StoreError? {
+    /// Opens a directory as a control plane does, which names only itself as a member. Returns the rejection, if any.
+    private static func rejection(of path: String) async throws -> StoreError? {
         let urls = ["http://127.0.0.1:1"]
         var configuration = StoreMemberConfiguration(dataDirectory: path)
         configuration.segmentBytes = 16 << 10
@@ -29,12 +29,12 @@ import Testing
     }
 
     /// A refused start must not leave anything behind that lets the next one through.
-    private static func expectRefusals(of store: WrittenStore) async throws {
+    private static func expectRejections(of store: WrittenStore) async throws {
         for _ in 0..<2 {
-            let refusal = try #require(try await Self.refusal(of: store.path))
-            #expect(refusal.isOfDamagedStore, "\(refusal)")
-            #expect(refusal.message.contains(store.path), "\(refusal)")
-            #expect(!refusal.description.contains("etcdctl") && !refusal.description.contains(" --"), "\(refusal)")
+            let error = try #require(try await Self.rejection(of: store.path))
+            #expect(error.isOfDamagedStore, "\(error)")
+            #expect(error.message.contains(store.path), "\(error)")
+            #expect(!error.description.contains("etcdctl") && !error.description.contains(" --"), "\(error)")
         }
     }
 
@@ -78,7 +78,7 @@ import Testing
     func isRefusedWithout(names: [String]) async throws {
         let store = try await WrittenStore(9)
         try Self.remove(names, from: store)
-        try await Self.expectRefusals(of: store)
+        try await Self.expectRejections(of: store)
     }
 
     enum Loss: CaseIterable {
@@ -98,7 +98,7 @@ import Testing
         // The header's frame has 80 bytes.
         case .framesOfLastSegment: try Data(contentsOf: url).prefix(80).write(to: url)
         }
-        try await Self.expectRefusals(of: store)
+        try await Self.expectRejections(of: store)
     }
 
     @Test func aStateThatIsOnlyBehindCatchesUp() async throws {
@@ -109,10 +109,10 @@ import Testing
     }
 
     @Test(arguments: [["log"], ["state/checkpoint", "state/checkpoint.copy"]], [false, true])
-    func aForcedStartSavesWhatTheRefusalPromises(names: [String], asEtcd: Bool) async throws {
+    func aForcedStartSavesWhatTheRejectionPromises(names: [String], asEtcd: Bool) async throws {
         let store = try await WrittenStore(9)
         try Self.remove(names, from: store)
-        #expect(try await Self.refusal(of: store.path)?.intactRevision == store.revision)
+        #expect(try await Self.rejection(of: store.path)?.intactRevision == store.revision)
         let member = try await WrittenStore.open(store.path, forcesNewCluster: true, asEtcd: asEtcd)
         #expect(try await store.check(member) == 0)
         await member.shutdown()
@@ -121,19 +121,19 @@ import Testing
     @Test func aForcedStartMakesNoEmptyStore() async throws {
         let store = try await WrittenStore(9)
         try Self.remove(["log", "state"], from: store)
-        #expect(try await Self.refusal(of: store.path)?.intactRevision == nil)
-        let refusal = await #expect(throws: StoreError.self) {
+        #expect(try await Self.rejection(of: store.path)?.intactRevision == nil)
+        let error = await #expect(throws: StoreError.self) {
             _ = try await WrittenStore.open(store.path, forcesNewCluster: true)
         }
-        #expect(refusal?.isOfDamagedStore == true)
+        #expect(error?.isOfDamagedStore == true)
     }
 
     @Test func aLockOrAWrongPathIsNoDamage() async throws {
         let store = try await WrittenStore(9)
         let member = try await WrittenStore.open(store.path)
         for path in [store.path, store.path + "/identity"] {
-            let refusal = await #expect(throws: StoreError.self) { _ = try await WrittenStore.open(path) }
-            #expect(refusal?.isOfDamagedStore == false)
+            let error = await #expect(throws: StoreError.self) { _ = try await WrittenStore.open(path) }
+            #expect(error?.isOfDamagedStore == false)
         }
         await member.shutdown()
     }

@@ -33,11 +33,11 @@ import Testing
     @Test func isRefusedWithTheWayOutAndGoesOnFromWhatIsApplied() async throws {
         let store = try await WrittenStore()
         let segment = try Self.damageLog(of: store.path)
-        let refusal = await #expect(throws: StoreError.self) { _ = try await WrittenStore.open(store.path) }
-        let message = refusal?.message ?? ""
+        let error = await #expect(throws: StoreError.self) { _ = try await WrittenStore.open(store.path) }
+        let message = error?.message ?? ""
         #expect(message.contains("\(segment) at offset "), "\(message)")
         #expect(message.contains("revision \(store.revision)"), "\(message)")
-        #expect(refusal?.intactRevision == store.revision)
+        #expect(error?.intactRevision == store.revision)
         #expect(!message.contains("--force-new-cluster"), "only `martlet store` adds its flags")
         let said = try await MartletProcess.run(["store", "--data-dir", store.path]).errors
         #expect(said.contains("martlet store --data-dir \(store.path) --force-new-cluster`"), "\(said)")
@@ -86,8 +86,8 @@ import Testing
     @Test func goesOnUnderAnotherNumberIfItsOwnIsLost() async throws {
         let store = try await WrittenStore(9)
         try Data([1, 2, 3]).write(to: URL(fileURLWithPath: store.path + "/identity"))
-        let refusal = await #expect(throws: StoreError.self) { _ = try await WrittenStore.open(store.path) }
-        #expect(refusal?.advice?.contains("--force-new-cluster") == true, "\(refusal?.message ?? "")")
+        let error = await #expect(throws: StoreError.self) { _ = try await WrittenStore.open(store.path) }
+        #expect(error?.advice?.contains("--force-new-cluster") == true, "\(error?.message ?? "")")
         let forced = try await WrittenStore.open(store.path, forcesNewCluster: true)
         #expect(try await store.check(forced) == 0)
         await forced.shutdown()
@@ -112,8 +112,8 @@ import Testing
         _ = try Self.damageLog(of: store.path)
         let target = try TemporaryDirectory()
         var restore = StoreRestore(path: store.path + "/state/state.mdb", dataDirectory: target.path + "/restored")
-        let refusal = #expect(throws: SnapshotError.self) { _ = try restore.run() }
-        #expect(refusal?.message == "snapshot missing hash but --skip-hash-check=false")
+        let error = #expect(throws: SnapshotError.self) { _ = try restore.run() }
+        #expect(error?.message == "snapshot missing hash but --skip-hash-check=false")
         restore.skipsHashCheck = true
         let summary = try restore.run()
         #expect(summary.revision == store.revision)
@@ -130,8 +130,8 @@ import Testing
         let target = try TemporaryDirectory()
         var restore = StoreRestore(path: store.path + "/state/state.mdb", dataDirectory: target.path + "/restored")
         restore.skipsHashCheck = true
-        let refusal = #expect(throws: SnapshotError.self) { _ = try restore.run() }
-        #expect(refusal?.message.contains("etcdctl snapshot save") == true)
+        let error = #expect(throws: SnapshotError.self) { _ = try restore.run() }
+        #expect(error?.message.contains("etcdctl snapshot save") == true)
         await member.shutdown()
     }
 }

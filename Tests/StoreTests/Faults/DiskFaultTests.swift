@@ -7,7 +7,7 @@ import Testing
 @Suite(
     .enabled(if: MartletProcess.isBuilt, "martlet is not built at \(MartletProcess.path)"),
     .needs(TestTools.etcdctl),
-    .enabled(if: FaultyDisk.obstacle == nil, "\(FaultyDisk.obstacle ?? "")"),
+    .enabled(if: FaultyDisk.skipReason == nil, "\(FaultyDisk.skipReason ?? "")"),
     .timeLimit(.minutes(3)),
     .serialized
 )
@@ -42,18 +42,18 @@ struct DiskFaultTests {
     }
 
     @Test(.long, arguments: Role.allCases) func aSlowDiskHoldsNobodyUp(_ role: Role) async throws {
-        try await StoreFaultTests.withClients(Self.makeCluster()) { cluster, ledger in
+        try await StoreFaultTests.withClients(Self.makeCluster()) { cluster, writes in
             let disk = try #require(try await role.pick(cluster).disk)
             try disk.become(.slow(milliseconds: 150))
-            try await ledger.wait(for: ledger.count + 60)
+            try await writes.wait(for: writes.count + 60)
             try disk.become(.healthy)
-            try await ledger.wait(for: ledger.count + 100)
+            try await writes.wait(for: writes.count + 100)
         }
     }
 
     @Test(arguments: LongTests.cases(Role.allCases), LongTests.cases(Call.allCases))
     func aBrokenDiskEndsItsMemberAlone(_ role: Role, _ call: Call) async throws {
-        try await StoreFaultTests.withClients(Self.makeCluster()) { cluster, ledger in
+        try await StoreFaultTests.withClients(Self.makeCluster()) { cluster, writes in
             let member = try await role.pick(cluster)
             let disk = try #require(member.disk)
             try disk.become(call.failing)
@@ -61,11 +61,11 @@ struct DiskFaultTests {
             #expect(member.exitStatus != 0)
             let said = try disk.said()
             #expect(said.contains("Input/output error"), "\(said)")
-            try await ledger.wait(for: ledger.count + 100)
+            try await writes.wait(for: writes.count + 100)
             try disk.become(.healthy)
             try cluster.start(member)
             try await cluster.waitUntilServing(member)
-            try await ledger.wait(for: ledger.count + 100)
+            try await writes.wait(for: writes.count + 100)
         }
     }
 

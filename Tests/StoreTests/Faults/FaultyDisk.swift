@@ -33,7 +33,7 @@ final class FaultyDisk: Sendable {
     private static let compilers = ["/usr/bin/cc", "/usr/bin/clang", "/opt/swift/usr/bin/clang"]
     private static var compiler: String? { Self.compilers.first { FileManager.default.isExecutableFile(atPath: $0) } }
     /// Why there can be none here; nil when there can.
-    static var obstacle: String? { Self.compiler == nil ? "there is no C compiler at \(Self.compilers)" : nil }
+    static var skipReason: String? { Self.compiler == nil ? "there is no C compiler at \(Self.compilers)" : nil }
 
     private let path: String
     private let directory: TemporaryDirectory

@@ -16,29 +16,29 @@ struct FullDiskTests {
         ) { port, member in
             _ = try await member.put([0], [0])
             try disk.fill()
-            var refusal: StoreError?
-            for number in 1...UInt8.max where refusal == nil {
+            var failure: StoreError?
+            for number in 1...UInt8.max where failure == nil {
                 let value = [UInt8](repeating: number, count: 200 << 10)
                 do {
                     _ = try await member.put([number], value)
                     acknowledged[number] = value
                 } catch let error as StoreError {
-                    refusal = error
+                    failure = error
                 }
             }
-            #expect(refusal != nil)
+            #expect(failure != nil)
             // The one that met the full disk may be written yet; from then on nothing is taken.
             let next = await #expect(throws: StoreError.self) { try await member.put([0], [1]) }
             #expect(next?.code == .noSpace)
             #expect(next?.message == "etcdserver: mvcc: database space exceeded")
             #expect(try await PlainAnswer.get("/health", port).text == #"{"health":"false","reason":"ALARM NOSPACE"}"#)
-            #expect(member.writeObstacle?.hasPrefix("the disk is full") == true)
+            #expect(member.writeBlocker?.hasPrefix("the disk is full") == true)
             #expect(try await member.get([0]).value?.value == [0])
 
             try disk.empty()
             try await eventually { (try? await member.put([0], [2])) != nil }
             #expect(try await PlainAnswer.get("/health", port).text == #"{"health":"true","reason":""}"#)
-            #expect(member.writeObstacle == nil)
+            #expect(member.writeBlocker == nil)
             for (key, value) in acknowledged { #expect(try await member.get([key]).value?.value == value) }
         }
         // A start on a full disk waits for room.

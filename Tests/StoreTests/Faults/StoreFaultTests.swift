@@ -17,7 +17,7 @@ struct StoreFaultTests {
 
     @Test(arguments: LongTests.cases(Fault.allCases))
     func aLeaderThatIsLostIsReplacedAndComesBack(_ fault: Fault) async throws {
-        try await Self.withClients { cluster, ledger in
+        try await Self.withClients { cluster, writes in
             let leader = try await cluster.leader()
             switch fault {
             case .killed: try await leader.kill()
@@ -31,15 +31,15 @@ struct StoreFaultTests {
                     others.contains { $0 === found.member } && found.status.leader == found.status.header.memberID
                 }
             }
-            let before = ledger.count
-            try await ledger.wait(for: before + 200)
+            let before = writes.count
+            try await writes.wait(for: before + 200)
             switch fault {
             case .killed: try cluster.start(leader)
             case .paused: leader.signal(SIGCONT)
             case .deaf, .deafUnawares: leader.link.become(.whole)
             }
             try await cluster.waitUntilServing(leader)
-            try await ledger.wait(for: before + 400)
+            try await writes.wait(for: before + 400)
         }
     }
 
@@ -56,14 +56,14 @@ struct StoreFaultTests {
     }
 
     @Test(.long) func aLeadThatIsHandedOnConfusesNobody() async throws {
-        try await Self.withClients { cluster, ledger in
+        try await Self.withClients { cluster, writes in
             for _ in 0..<4 {
                 let leader = try await cluster.leader()
                 let others = try await cluster.status(of: cluster.members.filter { $0 !== leader })
                 let target = try #require(others.randomElement()?.status.header.memberID)
                 let moved = try await cluster.etcdctl([leader]).run("move-leader", String(target, radix: 16))
                 #expect(moved.status == 0, "\(moved.errors)")
-                try await ledger.wait(for: ledger.count + 100)
+                try await writes.wait(for: writes.count + 100)
             }
         }
     }
@@ -73,18 +73,18 @@ struct StoreFaultTests {
         let cluster = try StoreCluster(3)
         let member = cluster.members[0]
         let disk = try SmallDisk(on: member.directory.path, megabytes: 96)
-        try await Self.withClients(cluster) { cluster, ledger in
+        try await Self.withClients(cluster) { cluster, writes in
             try disk.fill()
             // The log has room until the end of its segment, the state has none.
             try await eventually {
                 try await Self.writeLargeValues(to: cluster)
                 return try await PlainAnswer.get("/health", member.clientPort).text.contains("NOSPACE")
             }
-            let before = ledger.count
-            try await ledger.wait(for: before + 100)
+            let before = writes.count
+            try await writes.wait(for: before + 100)
             try disk.empty()
             try await cluster.waitUntilServing(member)
-            try await ledger.wait(for: before + 200)
+            try await writes.wait(for: before + 200)
         }
     }
 
@@ -101,18 +101,18 @@ struct StoreFaultTests {
     /// members must hold the same, and what was read and swapped meanwhile must have an order.
     static func withClients(
         _ made: StoreCluster? = nil,
-        _ body: (StoreCluster, WriteLedger) async throws -> Void
+        _ body: (StoreCluster, AcknowledgedWrites) async throws -> Void
     ) async throws {
-        let ledger = WriteLedger()
+        let writes = AcknowledgedWrites()
         let histories = HistoryClients()
         try await (made ?? StoreCluster(3)).running { cluster in
             try await histories.keepGoing(on: cluster.members) {
-                try await ledger.keepWriting(to: cluster.members) {
-                    try await ledger.wait(for: 100)
-                    try await body(cluster, ledger)
+                try await writes.keepWriting(to: cluster.members) {
+                    try await writes.wait(for: 100)
+                    try await body(cluster, writes)
                 }
             }
-            for member in cluster.members { try await ledger.check(member) }
+            for member in cluster.members { try await writes.check(member) }
             try await eventually { Set(try await cluster.hashes()).count == 1 }
         }
         #expect(histories.count > 100)

@@ -18,8 +18,8 @@ struct PythonClientTests {
         try await StoreCluster(3).running { cluster in
             let ours = try await PythonClient.run(Self.program, against: cluster.members[0].endpoint)
             #expect(ours == theirs)
-            let refusal = "etcdserver: authentication failed, invalid user ID or password"
-            #expect(ours.hasSuffix("password INVALID_ARGUMENT \(refusal)\n"), "\(ours)")
+            let errorText = "etcdserver: authentication failed, invalid user ID or password"
+            #expect(ours.hasSuffix("password INVALID_ARGUMENT \(errorText)\n"), "\(ours)")
         }
     }
 

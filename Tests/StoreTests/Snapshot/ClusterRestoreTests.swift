@@ -87,20 +87,20 @@ struct ClusterRestoreTests {
         let directory = try TemporaryDirectory()
         let file = directory.path + "/snapshot.db"
         try await Self.snapshot(file)
-        func refusal(_ change: (inout RestoredIdentity) -> Void) -> String? {
+        func rejection(_ change: (inout RestoredIdentity) -> Void) -> String? {
             var restore = StoreRestore(path: file, dataDirectory: directory.path + "/data")
             change(&restore.identity)
             return #expect(throws: SnapshotError.self) { try restore.run() }?.message
         }
-        #expect(refusal { $0.name = "m9" } == "couldn't find local name \"m9\" in the initial cluster")
+        #expect(rejection { $0.name = "m9" } == "couldn't find local name \"m9\" in the initial cluster")
         #expect(
-            refusal { $0.peerURLs = ["http://localhost:9"] }
+            rejection { $0.peerURLs = ["http://localhost:9"] }
                 == "--initial-cluster has http://localhost:2380 for default but --initial-advertise-peer-urls is "
                 + "http://localhost:9"
         )
-        #expect(refusal { $0.initialCluster = "default" } == "default is not name=http://host:port")
+        #expect(rejection { $0.initialCluster = "default" } == "default is not name=http://host:port")
         #expect(
-            refusal { $0.initialCluster = "default=http://localhost:2380,b=http://localhost:2380" }
+            rejection { $0.initialCluster = "default=http://localhost:2380,b=http://localhost:2380" }
                 == "two of the initial members have the same peer URLs"
         )
         #expect(!FileManager.default.fileExists(atPath: directory.path + "/data"))

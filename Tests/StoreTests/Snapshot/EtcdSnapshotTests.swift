@@ -264,7 +264,7 @@ struct EtcdSnapshotTests {
         let whole = try Data(contentsOf: URL(fileURLWithPath: file))
         let damagedPath = directory.path + "/damaged.db"
         let target = directory.path + "/target"
-        func refusal(_ bytes: Data, skipsHashCheck: Bool = false) throws -> SnapshotError? {
+        func rejection(_ bytes: Data, skipsHashCheck: Bool = false) throws -> SnapshotError? {
             try bytes.write(to: URL(fileURLWithPath: damagedPath))
             var restore = StoreRestore(path: damagedPath, dataDirectory: target)
             restore.skipsHashCheck = skipsHashCheck
@@ -275,14 +275,14 @@ struct EtcdSnapshotTests {
         }
         var flipped = whole
         flipped[whole.count / 2] ^= 0x10
-        let wrong = try refusal(flipped)
+        let wrong = try rejection(flipped)
         #expect(wrong?.code == .wrongHash)
         #expect(wrong?.message.hasPrefix("expected sha256 [") == true)
-        #expect(try refusal(whole.dropLast(32))?.code == .missingHash)
-        #expect(try refusal(whole.dropLast(5_000))?.code == .missingHash)
-        #expect(try refusal(whole.prefix(whole.count / 2), skipsHashCheck: true)?.code == .damaged)
-        #expect(try refusal(Data(), skipsHashCheck: true)?.code == .damaged)
-        #expect(try refusal(Data(repeating: 7, count: 99_999), skipsHashCheck: true)?.code == .damaged)
+        #expect(try rejection(whole.dropLast(32))?.code == .missingHash)
+        #expect(try rejection(whole.dropLast(5_000))?.code == .missingHash)
+        #expect(try rejection(whole.prefix(whole.count / 2), skipsHashCheck: true)?.code == .damaged)
+        #expect(try rejection(Data(), skipsHashCheck: true)?.code == .damaged)
+        #expect(try rejection(Data(repeating: 7, count: 99_999), skipsHashCheck: true)?.code == .damaged)
         let absent = #expect(throws: SnapshotError.self) {
             try StoreRestore(path: directory.path + "/absent", dataDirectory: target).run()
         }

@@ -19,10 +19,10 @@ import Transport
     }
 
     private static func expectCompacted(_ revision: Int64, in member: StoreMember) async {
-        let refusal = await #expect(throws: StoreError.self) {
+        let error = await #expect(throws: StoreError.self) {
             try await member.watch(start: [0], end: [0], from: revision + 1)
         }
-        #expect(refusal?.code == .compacted)
+        #expect(error?.code == .compacted)
     }
 
     /// The last restore is on another machine, which knows nothing of the two before it.
@@ -119,10 +119,10 @@ import Transport
         let members = try StoreClusterConfiguration.initialMembers(in: "a=http://a:1,b=http://b:1")
         configuration.cluster = .init(name: "a", peerURLs: ["http://a:1"], clientURLs: [], initialMembers: members)
         try await StoreMember.open(configuration, logger: silentLogger).shutdown()
-        let refusal = await #expect(throws: StoreError.self) {
+        let error = await #expect(throws: StoreError.self) {
             _ = try await StoreMember.open(configuration, logger: silentLogger)
         }
-        #expect(refusal?.message == "\(directory.path) has no data to force a new cluster from")
+        #expect(error?.message == "\(directory.path) has no data to force a new cluster from")
     }
 
     @Test(.enabled(if: MartletProcess.isBuilt, "martlet is not built"))

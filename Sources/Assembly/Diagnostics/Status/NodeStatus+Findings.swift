@@ -30,14 +30,14 @@ extension NodeStatus {
     private var loopFindings: [Finding] {
         guard self.apiFailure == nil else { return [] }
         let restart = "run `martlet stop` and `martlet up --detach`, which leaves the pods running"
-        let groups = Dictionary(grouping: (self.loops ?? []).filter(\.isStuck), by: \.obstacle).values
+        let groups = Dictionary(grouping: (self.loops ?? []).filter(\.isStuck), by: \.blocker).values
         return groups.sorted { $0[0].name < $1[0].name }.map { loops in
             let names = loops.map(\.name).abridged
             let age = TextColumns.age(max(0, self.time &- (loops.compactMap(\.stuckSince).min() ?? self.time)))
             return Finding(
                 .loopStuck,
                 "\(names) \(loops.count == 1 ? "has" : "have") made no progress for \(age)",
-                cause: loops[0].obstacle,
+                cause: loops[0].blocker,
                 steps: [.wait("mend any other findings first, and see `martlet logs`; if it lasts, " + restart)]
             )
         }

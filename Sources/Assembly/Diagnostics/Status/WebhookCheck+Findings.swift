@@ -4,8 +4,8 @@ internal import KubernetesAPI
 extension [WebhookCheck] {
     /// The findings about the webhooks that cannot be called. Those with the same fault share one.
     var findings: [Finding] {
-        self.compactMap(\.fault).distinct.flatMap { fault in
-            let failing = self.filter { $0.fault == fault }
+        self.compactMap(\.failure).distinct.flatMap { fault in
+            let failing = self.filter { $0.failure == fault }
             let admission = failing.filter { $0.configuration != nil }
             let conversion = failing.filter { $0.configuration == nil }
             return [admission.admissionFinding, conversion.conversionFinding].compactMap(\.self)
@@ -19,7 +19,7 @@ extension [WebhookCheck] {
         return Finding(
             .webhookDown,
             "the API refuses the writes that need the webhook\(names.count == 1 ? "" : "s") \(names.abridged)",
-            cause: first.fault,
+            cause: first.failure,
             remedy: "bring its server back; if its add-on is gone for good, run `\(deletion)`"
         )
     }
@@ -29,7 +29,7 @@ extension [WebhookCheck] {
         return Finding(
             .webhookDown,
             "the API cannot convert between the versions of \(self.map(\.name).abridged)",
-            cause: first.fault,
+            cause: first.failure,
             remedy: "bring the server of the conversion webhook back; even the CRD's deletion may wait for it"
         )
     }

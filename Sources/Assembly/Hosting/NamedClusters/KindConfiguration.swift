@@ -187,7 +187,7 @@ struct KindConfiguration {
         do {
             try self.result.settings.add(flag: flag, text: text)
         } catch {
-            self.refuse(field, "\(error.objection)")
+            self.refuse(field, "\(error.reason)")
         }
     }
 

@@ -22,7 +22,7 @@ package struct LocalClusterKeeper {
     private var cluster: LocalCluster
     private let logger: Logger
     private var publisher: PortPublisher
-    private var firewall: FirewallKeeper
+    private var firewall: FirewallReconciler
     private var nat: KernelTable
     private var record: PublicationRecord?
     /// The ports that each node serves to the world, by its name.
@@ -35,7 +35,7 @@ package struct LocalClusterKeeper {
         self.cluster = cluster
         self.logger = logger
         self.publisher = PortPublisher(anyAddress: options.anyAddress, logger: logger.of("published-ports"))
-        self.firewall = try FirewallKeeper(
+        self.firewall = try FirewallReconciler(
             cluster: options.tableName,
             families: options.families,
             logger: logger.of("firewall")

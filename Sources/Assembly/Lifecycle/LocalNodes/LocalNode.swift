@@ -179,7 +179,7 @@ package struct LocalNode: Sendable {
             if arguments.first == "up", let refusal = record.findings.first {
                 throw BootstrapError(.process, refusal.on(self.name))
             }
-            let cause = BootstrapError.message(in: error.complaint) ?? error.description
+            let cause = BootstrapError.message(in: error.errorOutput) ?? error.description
             throw BootstrapError(.process, "\(self.name): \(cause)")
         }
     }

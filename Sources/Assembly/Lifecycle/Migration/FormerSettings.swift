@@ -25,7 +25,7 @@ struct FormerSettings {
 
     /// - Parameters:
     ///   - serverNames: the names and addresses in the API server's certificate.
-    ///   - ranges: `StoreSurvey.ranges`.
+    ///   - ranges: `StoreInventory.ranges`.
     init(
         _ cluster: FormerCluster,
         of distribution: KubernetesDistribution,

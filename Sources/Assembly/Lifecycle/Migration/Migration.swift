@@ -153,7 +153,8 @@ package struct Migration {
         if let encryptionPath { _ = try RequiredFile.encryptionKeyNames(in: encryptionPath) }
         var cluster = FormerCluster(nodeName: own.nodeName)
         let clock = SystemWallClock()
-        let survey = try await StoreSurvey(store, encryptionPath: encryptionPath, clock: clock, logger: self.logger) {
+        let survey = try await StoreInventory(store, encryptionPath: encryptionPath, clock: clock, logger: self.logger)
+        {
             cluster.add($0)
         }
         return MigrationReport(

@@ -10,7 +10,7 @@ struct MigrationReport {
     private static let namedMax = 20
 
     let distribution: KubernetesDistribution
-    let survey: StoreSurvey
+    let survey: StoreInventory
     let cluster: FormerCluster
     let former: FormerSettings
     /// The path of the former EncryptionConfiguration; nil if there was none.
@@ -32,7 +32,7 @@ struct MigrationReport {
     }
 
     /// One indented line for each of the first few problems.
-    static func list(_ problems: [StoreSurvey.Problem]) -> String {
+    static func list(_ problems: [StoreInventory.Problem]) -> String {
         let lines = problems.map { "\(String(decoding: $0.key, as: UTF8.self)): \($0.reason)" }
         return lines.abridged(to: Self.namedMax).map { "\n      \($0)" }.joined()
     }

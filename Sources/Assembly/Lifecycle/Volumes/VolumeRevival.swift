@@ -51,7 +51,7 @@ package struct VolumeRevival {
                 throw Self.error("the copy or its namespace has changed meanwhile")
             }
             let id = plan.chosen.copy.volume
-            var volume = plan.volume.bound(as: plan.state.binding(reviving: plan.chosen), now: plan.report.now)
+            var volume = plan.volume.bound(as: plan.state.binding(recovering: plan.chosen), now: plan.report.now)
             // A released volume has the UID of a claim that is gone.
             if volume.status.phase == .released { volume.spec.claimRef = Self.reference(to: key) }
             if plan.tenant == nil { try await client.create(CoreV1.Namespace { $0.metadata.name = key.namespace }) }

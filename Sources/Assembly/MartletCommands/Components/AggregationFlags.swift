@@ -30,7 +30,7 @@ struct AggregationFlags: ParsableArguments {
     private func proxy() throws -> ProxyAuthentication? {
         guard let path = self.requestheaderClientCaFile else { return nil }
         let pem = try RequiredFile.read(path, flag: "--requestheader-client-ca-file")
-        var proxy = ProxyAuthentication(authorityPEM: pem)
+        var proxy = ProxyAuthentication(caPEM: pem)
         proxy.allowedNames = Set(Self.list(self.requestheaderAllowedNames))
         proxy.usernameHeaders = Self.list(self.requestheaderUsernameHeaders)
         proxy.uidHeaders = Self.list(self.requestheaderUidHeaders)

@@ -29,7 +29,7 @@ package struct ClusterInfo {
             )
         }
         guard let cluster = try Kubeconfig(yaml: self.data["kubeconfig"] ?? "").clusters.values.first,
-            let authorityPEM = cluster.certificateAuthorityPEM
+            let authorityPEM = cluster.caPEM
         else {
             let remedy = "add it with `kubectl -n kube-public edit configmap cluster-info`"
             throw BootstrapError(.notReady, "the kubeconfig in cluster-info has no CA certificate: \(remedy)")

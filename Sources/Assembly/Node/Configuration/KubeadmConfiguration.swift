@@ -82,7 +82,7 @@ package struct KubeadmConfiguration {
         } catch {
             // Nearly all API server flags affect access control or storage, so they are not safe to ignore.
             let isHarmless = name == "v" || component != .apiServer && !Self.isSensitive(name)
-            isHarmless ? self.ignored.append(path) : self.refused.append("\(path): \(name) \(error.objection)")
+            isHarmless ? self.ignored.append(path) : self.refused.append("\(path): \(name) \(error.reason)")
         }
     }
 

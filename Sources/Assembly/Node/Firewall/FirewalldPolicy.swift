@@ -8,7 +8,8 @@ internal import Systemd
 /// egress without letting pods into the machine's other bridges.
 ///
 /// Martlet never reloads firewalld, since that would discard the administrator's runtime rules. Until the next reload,
-/// the rule that `FirewallKeeper` adds does the same work. A zone would conflict with any other that names the bridge.
+/// the rule that `FirewallReconciler` adds does the same work. A zone would conflict with any other that names the
+/// bridge.
 struct FirewalldPolicy {
     private static let directory = "/etc/firewalld/policies"
 
@@ -49,7 +50,7 @@ struct FirewalldPolicy {
     }
 
     /// Removes the file, and takes the policy out of force if firewalld has loaded it.
-    func remove(from survey: FirewallSurvey) async throws {
+    func remove(from survey: FirewallSnapshot) async throws {
         if Files.exists(self.path) { try Files.remove(self.path) }
         guard survey.hasChain(containing: "_" + self.name) else { return }
         try await FirewalldClient.deactivate(policy: self.name)

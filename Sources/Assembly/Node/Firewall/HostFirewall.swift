@@ -4,17 +4,17 @@ internal import Proxy
 
 /// A read-only snapshot of the machine's firewalls, and of the cluster's rules in them.
 package struct HostFirewall: Sendable {
-    private let survey: FirewallSurvey
+    private let survey: FirewallSnapshot
     private let options: ClusterOptions
 
-    init(_ survey: FirewallSurvey, options: ClusterOptions) {
+    init(_ survey: FirewallSnapshot, options: ClusterOptions) {
         self.survey = survey
         self.options = options
     }
 
     /// Reads the firewalls from the kernel, without starting a process. It needs root, but no running cluster.
     package static func examine(_ options: ClusterOptions) throws -> HostFirewall {
-        HostFirewall(try FirewallSurvey.read(families: options.families), options: options)
+        HostFirewall(try FirewallSnapshot.read(families: options.families), options: options)
     }
 
     /// The active firewalls, such as `Docker`, `ufw`, `firewalld` or `nftables inet filter`.

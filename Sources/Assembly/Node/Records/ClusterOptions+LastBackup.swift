@@ -22,7 +22,7 @@ extension ClusterOptions {
         var noted = self.notedBackup
         if let path = noted?.path, !Files.exists(path) { noted?.isGone = true }
         // The API server's process may not look into the backups.
-        guard let schedule = self.backupSchedule, Deputy.current == nil else { return noted }
+        guard let schedule = self.backupSchedule, PrivilegedHelper.current == nil else { return noted }
         func record(seconds: Int64, name: String) -> FileRecord {
             let keyFile = name.hasSuffix(".age") ? schedule.keyFile.map(FileRecord.opener) : nil
             return FileRecord(time: seconds, path: "\(schedule.directory)/\(name)", keyFile: keyFile)

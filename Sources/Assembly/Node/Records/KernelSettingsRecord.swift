@@ -35,7 +35,7 @@ package struct KernelSettingsRecord {
     /// Restores the settings that have changed, unless another cluster on the machine or Docker still needs them.
     package func restore() async throws {
         guard Files.exists(self.path), try await !Self.hasOtherCluster() else { return }
-        let survey = try FirewallSurvey.read()
+        let survey = try FirewallSnapshot.read()
         // A Docker that started after the cluster has found these set, and sets them only when it starts.
         let dockers =
             (survey.hasDocker(.ipv4) ? ["/ip_forward ", "-call-iptables "] : [])

@@ -97,7 +97,7 @@ struct OIDCSection: SettingsSection {
     func issuers() throws -> [OpenIDIssuer] {
         guard let url = self.issuerURL, let client = self.clientID else { return [] }
         var issuer = OpenIDIssuer(url: url, audiences: [client])
-        issuer.authorityPEM = try self.$caFile.read()
+        issuer.caPEM = try self.$caFile.read()
         issuer.usernameClaim = self.usernameClaim
         // Email addresses need no prefix to distinguish them from the user names of other issuers.
         if self.usernameClaim == "email" { issuer.usernamePrefix = "" }

@@ -51,7 +51,7 @@ package struct DashboardSection: SettingsSection {
             scopes: ["openid"] + self.oidc.scopes.filter { $0 != "openid" },
             logger: logger
         )
-        login.authorityPEM = issuer.authorityPEM
+        login.caPEM = issuer.caPEM
         login.clientSecret = try self.oidc.$clientSecretFile.read { String($0.prefix { !$0.isNewline }) }
         return login
     }

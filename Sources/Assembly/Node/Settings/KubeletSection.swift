@@ -99,7 +99,7 @@ package struct KubeletSection: SettingsSection {
         "Sysctls that pods may set beside the safe ones, as in kernel.msg* and net.core.somaxconn.",
         traits: .repeatable,
         rule: SettingRule { patterns in
-            Kubelet.Configuration.objection(toUnsafeSysctls: patterns).map { "cannot be allowed: \($0)" }
+            Kubelet.Configuration.validate(unsafeSysctls: patterns).map { "cannot be allowed: \($0)" }
         }
     )
     var allowedUnsafeSysctls: [String] = []

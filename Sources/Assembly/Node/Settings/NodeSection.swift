@@ -20,7 +20,7 @@ package struct NodeSection: NodeBoundSection {
     @Setting(
         "Addresses that are forwarded to this node alone, one per IP family, such as a cloud machine's public one.",
         flag: .direct("node-external-ip"),
-        rule: SettingRule { $0.isEmpty ? nil : SettingRule.nodeAddresses.objection($0) }
+        rule: SettingRule { $0.isEmpty ? nil : SettingRule.nodeAddresses.validate($0) }
     )
     package var externalIPs: [IPAddress] = []
     @Setting("Labels of the Node.", traits: .repeatable, rule: .labels) var labels: [String: String] = [:]

@@ -102,7 +102,7 @@ extension NodeDocument {
             }
             try self.add(flag: flag, text: value ?? "true", directory: directory)
         } catch {
-            self.otherProblems.add("\(component.rawValue): \(name.prefix(200)) \(error.objection)", at: .flag)
+            self.otherProblems.add("\(component.rawValue): \(name.prefix(200)) \(error.reason)", at: .flag)
         }
     }
 }

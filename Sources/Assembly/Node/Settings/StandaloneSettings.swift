@@ -92,7 +92,7 @@ extension [CIDR] {
         guard let ranges = try? [CIDR](flagText: text) else {
             throw BootstrapError(.badOption, "\(flag) \(text) is not \(Self.form.summary)")
         }
-        if let objection = SettingRule.networks({ _ in nil }).objection(ranges) {
+        if let objection = SettingRule.networks({ _ in nil }).validate(ranges) {
             throw BootstrapError(.badOption, "\(flag) \(text) \(objection)")
         }
         self = ranges

@@ -52,7 +52,7 @@ struct FileGrants {
     }
 
     /// True if a request about a file is to be granted.
-    mutating func allows(_ request: Deputy.Request) -> Bool {
+    mutating func allows(_ request: PrivilegedHelper.Request) -> Bool {
         let path = request.path
         let flags = OpenFlags(rawValue: request.flags)
         switch request.action {

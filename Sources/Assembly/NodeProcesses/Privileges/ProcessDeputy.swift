@@ -24,7 +24,7 @@ struct ProcessDeputy {
 
     /// True if one of this process's deputies has ended.
     static var isAnyGone: Bool {
-        [Deputy.current, DeputyTask.deputyOfVirtualIP.withLock(\.self)].contains { $0?.isGone == true }
+        [PrivilegedHelper.current, DeputyTask.deputyOfVirtualIP.withLock(\.self)].contains { $0?.isGone == true }
     }
 
     /// Forks the deputies of this process, which must have a single thread.
@@ -45,29 +45,29 @@ struct ProcessDeputy {
             let holder = try deputy.fork(as: "martlet-vip", closing: listener)
             DeputyTask.deputyOfVirtualIP.withLock { $0 = holder }
         }
-        Deputy.current = try deputy.fork(as: process.role.deputyName, closing: listener)
+        PrivilegedHelper.current = try deputy.fork(as: process.role.deputyName, closing: listener)
     }
 
-    private func fork(as name: String, closing listener: Int32?) throws -> Deputy {
+    private func fork(as name: String, closing listener: Int32?) throws -> PrivilegedHelper {
         let (own, other) = try UnixSocket.pair()
-        guard try CurrentProcess.fork() == nil else { return Deputy(own) }
+        guard try CurrentProcess.fork() == nil else { return PrivilegedHelper(own) }
         CurrentProcess.setName(name)
         // A terminal signals all processes, and the other one needs its deputy until it has stopped.
         for number in [SIGINT, SIGTERM, SIGPIPE] { signal(number, SIG_IGN) }
         for number in [own.number] + [listener].compactMap(\.self) { close(number) }
         var deputy = self
-        withExtendedLifetime(own) { Deputy.serve(other) { try deputy.answer($0) } }
+        withExtendedLifetime(own) { PrivilegedHelper.serve(other) { try deputy.answer($0) } }
         CurrentProcess.exit(EXIT_SUCCESS)
     }
 
-    private mutating func answer(_ request: Deputy.Request) throws -> Deputy.Reply {
+    private mutating func answer(_ request: PrivilegedHelper.Request) throws -> PrivilegedHelper.Reply {
         if request.action == .task, let task = DeputyTask(rawValue: request.path),
             self.role == .api || task == .wakeSupervisor
         {
             do {
-                return Deputy.Reply(file: try self.run(task, with: request.bytes))
+                return PrivilegedHelper.Reply(file: try self.run(task, with: request.bytes))
             } catch {
-                return Deputy.Reply(bytes: Array("\(error)".utf8))
+                return PrivilegedHelper.Reply(bytes: Array("\(error)".utf8))
             }
         }
         guard self.grants.allows(request) else { throw self.refusal(of: request) }
@@ -76,18 +76,18 @@ struct ProcessDeputy {
         return try Self.grant(request)
     }
 
-    private static func grant(_ request: Deputy.Request) throws -> Deputy.Reply {
+    private static func grant(_ request: PrivilegedHelper.Request) throws -> PrivilegedHelper.Reply {
         let path = request.path
         let flags = OpenFlags(rawValue: request.flags)
         // No other user gains access to a file, whatever mode is asked for.
         let mode = request.mode & 0o750
         switch request.action {
-        case .status: return Deputy.Reply(bytes: try Files.statusBytes(of: path, flags: request.flags))
-        case .connect: return Deputy.Reply(file: try UnixSocket.connectAtOnce(to: path))
+        case .status: return PrivilegedHelper.Reply(bytes: try Files.statusBytes(of: path, flags: request.flags))
+        case .connect: return PrivilegedHelper.Reply(file: try UnixSocket.connectAtOnce(to: path))
         case .open:
             // Opening a named pipe would wait for its writer.
             let safe = flags.contains(.append) ? flags : flags.union(.nonblocking)
-            return Deputy.Reply(file: try Descriptor(path: path, safe, mode: mode))
+            return PrivilegedHelper.Reply(file: try Descriptor(path: path, safe, mode: mode))
         case .replace: try Files.replace(path, with: request.bytes, mode: mode, durable: request.flags != 0)
         case .remove: try Files.remove(path)
         case .makeDirectories: try Files.makeDirectories(path, mode: mode)
@@ -100,7 +100,7 @@ struct ProcessDeputy {
             try Files.setMode(path, old.permissions & 0o666)
         case .task: break
         }
-        return Deputy.Reply()
+        return PrivilegedHelper.Reply()
     }
 
     private mutating func run(_ task: DeputyTask, with bytes: [UInt8]) throws -> Descriptor? {
@@ -119,7 +119,7 @@ struct ProcessDeputy {
         return nil
     }
 
-    private mutating func refusal(of request: Deputy.Request) -> SyscallError {
+    private mutating func refusal(of request: PrivilegedHelper.Request) -> SyscallError {
         let error = SyscallError(call: "\(request.action)", object: request.path, errno: ErrorNumber.denied)
         // A file that does not exist is no secret, and its absence may be what the process wants to know.
         if [.open, .connect, .remove].contains(request.action), Files.kind(of: request.path) == nil {

@@ -29,7 +29,7 @@ package final class ProcessSupervisor {
     private let logger: Logger
     private let clock = SystemWallClock()
     private var schedule: ProcessSchedule
-    private var ledger = CrashLedger()
+    private var ledger = CrashHistory()
     private var running: [Int32: Running] = [:]
     /// The processes that are writing crash reports.
     private var reporters: Set<Int32> = []
@@ -157,7 +157,7 @@ package final class ProcessSupervisor {
         let obstacle = "the process hangs, and is restarted after \(Watchdog.timeoutSeconds) s"
         let hung = self.running.values.compactMap { process in
             process.watchdog.silence.map {
-                LoopHealth(name: process.role.processName, stuckSince: (now - $0).secondsSinceEpoch, obstacle: obstacle)
+                LoopHealth(name: process.role.processName, stuckSince: (now - $0).secondsSinceEpoch, blocker: obstacle)
             }
         }
         if Set(hung.map(\.name)) != Set(self.board.supervisor.loops.map(\.name)) {

@@ -3,7 +3,7 @@ internal import Documents
 package import KubernetesClient
 internal import Linux
 
-/// `crashes/` in the data directory: the latest crash reports, and the `CrashLedger`.
+/// `crashes/` in the data directory: the latest crash reports, and the `CrashHistory`.
 package struct CrashDirectory {
     /// The number of reports beyond which the oldest are deleted.
     package static let reportsMax = 20
@@ -35,20 +35,20 @@ package struct CrashDirectory {
     }
 
     /// The saved ledger; an empty one if there is none of this build.
-    package func ledger() throws -> CrashLedger {
-        guard Files.exists(self.ledgerPath) else { return CrashLedger() }
+    package func ledger() throws -> CrashHistory {
+        guard Files.exists(self.ledgerPath) else { return CrashHistory() }
         let saved = try YAMLReader.value(Files.read(self.ledgerPath))
-        guard saved["build"]?.string == self.build else { return CrashLedger() }
-        let entries = (saved["objects"]?.array ?? []).compactMap { entry -> CrashLedger.Entry? in
+        guard saved["build"]?.string == self.build else { return CrashHistory() }
+        let entries = (saved["objects"]?.array ?? []).compactMap { entry -> CrashHistory.Entry? in
             guard let suspect = CrashSuspect(fields: entry["object"]?.array?.compactMap(\.string) ?? []),
                 let count = entry["crashes"]?.integer, let time = entry["unixNanoseconds"]?.integer
             else { return nil }
             return .init(suspect: suspect, count: Int(count), time: Instant(nanosecondsSinceEpoch: time))
         }
-        return CrashLedger(entries: entries)
+        return CrashHistory(entries: entries)
     }
 
-    package func save(_ ledger: CrashLedger) throws {
+    package func save(_ ledger: CrashHistory) throws {
         let objects = ledger.entries.map { entry -> JSONValue in
             [
                 "object": .array(entry.suspect.fields.map(JSONValue.string)),

@@ -13,18 +13,18 @@ package enum DeputyTask: String, Sendable {
     case saveKubeconfig
 
     /// The deputy that holds the virtual IP, which would lapse while the usual one waits for a disk.
-    package static let deputyOfVirtualIP = Mutex<Deputy?>(nil)
+    package static let deputyOfVirtualIP = Mutex<PrivilegedHelper?>(nil)
 
     /// Has the deputy do it, and blocks meanwhile.
     /// - Returns: the descriptor that the task gives, if any.
     @discardableResult
     package func run(with texts: [String] = []) throws -> Descriptor? {
         let isAboutAddress = self == .holdVirtualIP || self == .releaseVirtualIP
-        guard let deputy = isAboutAddress ? Self.deputyOfVirtualIP.withLock(\.self) : Deputy.current else {
+        guard let deputy = isAboutAddress ? Self.deputyOfVirtualIP.withLock(\.self) : PrivilegedHelper.current else {
             throw BootstrapError(.process, "this process has no deputy")
         }
         let bytes = Array(texts.joined(separator: "\0").utf8)
-        let reply = try deputy.ask(Deputy.Request(.task, self.rawValue, bytes: bytes))
+        let reply = try deputy.ask(PrivilegedHelper.Request(.task, self.rawValue, bytes: bytes))
         guard reply.bytes.isEmpty else { throw BootstrapError(.process, String(decoding: reply.bytes, as: UTF8.self)) }
         return reply.file
     }

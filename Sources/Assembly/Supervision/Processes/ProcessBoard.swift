@@ -47,7 +47,7 @@ package final class ProcessBoard: Sendable {
             var fields = self.loopFields.read()[...]
             var loops: [LoopHealth] = []
             while let name = fields.popFirst(), let since = fields.popFirst(), let obstacle = fields.popFirst() {
-                loops.append(LoopHealth(name: name, stuckSince: Int64(since), obstacle: obstacle.nonEmpty))
+                loops.append(LoopHealth(name: name, stuckSince: Int64(since), blocker: obstacle.nonEmpty))
             }
             return loops
         }
@@ -59,7 +59,7 @@ package final class ProcessBoard: Sendable {
         package func publish(loops: [LoopHealth]) {
             self.loopFields.write(
                 loops.flatMap { loop -> [String] in
-                    let obstacle = (loop.obstacle ?? "").prefix(Self.obstacleLengthMax)
+                    let obstacle = (loop.blocker ?? "").prefix(Self.obstacleLengthMax)
                     return [loop.name, loop.stuckSince.map { "\($0)" } ?? "", String(obstacle)]
                 }
             )

@@ -23,7 +23,7 @@ extension APIServer {
     package struct Files: Hashable, Sendable {
         /// The client CA bundle (PEM), which replaces `tls.clientCAPEM`.
         package var clientAuthority: String?
-        /// The front proxy's CA bundle (PEM), which replaces `proxyAuthentication.authorityPEM`.
+        /// The front proxy's CA bundle (PEM), which replaces `proxyAuthentication.caPEM`.
         package var proxyAuthority: String?
         /// The AuthenticationConfiguration file, which replaces `openIDIssuers`.
         package var authentication: String?

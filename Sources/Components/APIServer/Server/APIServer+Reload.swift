@@ -30,7 +30,7 @@ extension APIServer {
     /// Replaces the front proxy's CA bundle. Proxies with certificates from any other CA are no longer trusted.
     private func use(proxyAuthoritiesPEM pem: String) async throws {
         try ConfigurationError.wrapping { try self.access.use(proxyAuthoritiesPEM: pem) }
-        try await self.useTLS { $0.proxyAuthentication?.authorityPEM = pem }
+        try await self.useTLS { $0.proxyAuthentication?.caPEM = pem }
     }
 
     private func useTLS(_ change: (inout Configuration) -> Void) async throws {
@@ -59,7 +59,7 @@ extension APIServer.Configuration {
     /// names.
     var serverTLS: TLSServerConfiguration {
         var tls = self.tls
-        if let authority = self.proxyAuthentication?.authorityPEM {
+        if let authority = self.proxyAuthentication?.caPEM {
             tls.clientCAPEM = [tls.clientCAPEM, authority].compactMap(\.self).joined(separator: "\n")
         }
         return tls

@@ -22,7 +22,7 @@ struct ReloadedFiles: Sendable {
         }
         let files = configuration.files
         self.clientAuthority = try follow(files.clientAuthority, configuration.tls.clientCAPEM)
-        self.proxyAuthority = try follow(files.proxyAuthority, configuration.proxyAuthentication?.authorityPEM)
+        self.proxyAuthority = try follow(files.proxyAuthority, configuration.proxyAuthentication?.caPEM)
         self.authentication = try follow(files.authentication)
         self.authorization = try follow(files.authorization)
     }

@@ -25,7 +25,7 @@ package struct CertificateApprovalController: Controller {
         let spec = Request(underlying: message).spec
         guard spec.signerName == SignerRules.kubeletClient,
             let asked = try? CertificateRequest(pem: String(decoding: spec.request, as: UTF8.self)),
-            SignerRules.fault(asked, spec) == nil
+            SignerRules.violation(asked, spec) == nil
         else { return [] }
         return [SignerRules.nodeName(of: asked)]
     }
@@ -95,8 +95,8 @@ package struct CertificateApprovalController: Controller {
             let isOwn = request.isSent(byNode: name)
             let isEntitled =
                 isOwn || request.spec.groups.contains { $0 == "system:masters" || $0 == Self.rejoinGroup(ofNode: name) }
-            if !isEntitled, let refusal = Self.refusal(of: name, hasNode: node != nil, claim: claim) {
-                request.add(.denied, reason: "NodeNameTaken", refusal, now: now)
+            if !isEntitled, let denial = Self.denial(of: name, hasNode: node != nil, claim: claim) {
+                request.add(.denied, reason: "NodeNameTaken", denial, now: now)
             } else {
                 let message =
                     "Auto approving \(isOwn ? "self " : "")kubelet client certificate after SubjectAccessReview."
@@ -109,7 +109,7 @@ package struct CertificateApprovalController: Controller {
     }
 
     /// The explanation for the person who joins; nil if the name is free.
-    private static func refusal(of name: String, hasNode: Bool, claim: Request?) -> String? {
+    private static func denial(of name: String, hasNode: Bool, claim: Request?) -> String? {
         let remedy =
             "Choose another node name or, if this machine is meant to be \(name), join with the command from "
             + "`martlet token create --node-name \(name) --print-join-command`."

@@ -29,10 +29,10 @@ package struct CertificateSigningController: Controller {
         var signed = request
         do {
             let asked = try CertificateRequest(pem: String(decoding: request.spec.request, as: UTF8.self))
-            if let fault = SignerRules.fault(asked, request.spec) {
+            if let violation = SignerRules.violation(asked, request.spec) {
                 // An invalid request for the legacy signer is ignored rather than marked as failed.
                 guard request.spec.signerName != SignerRules.legacy else { return Reconciliation() }
-                signed.add(.failed, reason: "SignerValidationFailure", fault, now: now)
+                signed.add(.failed, reason: "SignerValidationFailure", violation, now: now)
             } else {
                 let seconds = request.spec.expirationSeconds.map { max(600, Int64($0)) }
                 let certificate = try self.authority.sign(

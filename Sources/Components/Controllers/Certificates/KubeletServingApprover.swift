@@ -37,12 +37,12 @@ package struct KubeletServingApprover: Controller {
         guard var request = world.get(CertificatesV1.CertificateSigningRequest.self, key),
             request.status.conditions.isEmpty, request.spec.signerName == SignerRules.kubeletServing,
             let asked = try? CertificateRequest(pem: String(decoding: request.spec.request, as: UTF8.self)),
-            SignerRules.fault(asked, request.spec) == nil, request.spec.groups.contains(SignerRules.nodes)
+            SignerRules.violation(asked, request.spec) == nil, request.spec.groups.contains(SignerRules.nodes)
         else { return Reconciliation() }
         let name = SignerRules.nodeName(of: asked)
         guard request.isSent(byNode: name) else { return Reconciliation() }
-        if let objection = self.objection(to: asked.dnsNames + asked.ipAddresses, of: name, in: world) {
-            request.add(.denied, reason: "NameTaken", "\(objection): give the node another name or address.", now: now)
+        if let conflict = self.conflict(with: asked.dnsNames + asked.ipAddresses, of: name, in: world) {
+            request.add(.denied, reason: "NameTaken", "\(conflict): give the node another name or address.", now: now)
         } else {
             guard let node = world.get(CoreV1.Node.self, ObjectKey(name: name)),
                 asked.dnsNames.allSatisfy({ $0 == name }),
@@ -54,7 +54,7 @@ package struct KubeletServingApprover: Controller {
     }
 
     /// The reason why a node may not have one of these DNS names and IP addresses; nil if nobody else has any of them.
-    private func objection(to names: [String], of node: String, in world: borrowing World) -> String? {
+    private func conflict(with names: [String], of node: String, in world: borrowing World) -> String? {
         var owners: [String: String] = [:]
         for other in world.list(CoreV1.Node.self) where other.metadata.name != node {
             for name in [other.metadata.name] + other.status.addresses.map(\.address) {
@@ -69,7 +69,7 @@ package struct KubeletServingApprover: Controller {
         var reserved = self.reserved
         reserved.ranges += world.list(NetworkingV1.ServiceCIDR.self).flatMap(\.ranges)
         for name in names {
-            if let objection = reserved.objection(to: name) { return objection }
+            if let conflict = reserved.conflict(with: name) { return conflict }
             let canonical = ReservedNames.canonical(name)
             if let owner = owners[canonical] { return "\(name) belongs to \(owner)" }
             // Pods find a Service as NAME.NAMESPACE, by their DNS search path.

@@ -23,7 +23,7 @@ package struct ReservedNames: Sendable {
     }
 
     /// The reason why a DNS name or an IP address is reserved, as a clause that begins with it; nil if it is not.
-    package func objection(to text: String) -> String? {
+    package func conflict(with text: String) -> String? {
         let name = Self.canonical(text)
         if self.serverNames.contains(name) { return "\(text) belongs to the API server" }
         if let address = IPAddress(name) {

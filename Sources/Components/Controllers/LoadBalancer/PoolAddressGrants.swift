@@ -5,7 +5,7 @@ internal import KubernetesClient
 /// Allocates a pool: one address of each family to a Service, which keeps it for as long as it fits.
 struct PoolAddressGrants {
     /// The users of each address.
-    private struct Ledger {
+    private struct Allocations {
         /// The limit on the Services at one address, each of which is compared with all others.
         private static let sharersMax = 100
 
@@ -43,50 +43,56 @@ struct PoolAddressGrants {
     func grants(for services: [CoreV1.Service]) -> [AddressGrant] {
         let requests = services.map(AddressRequest.init)
         // An address is free only once the status that names it has been rewritten.
-        var ledger = Ledger()
+        var allocations = Allocations()
         // A changed request comes last, so that nobody can push another Service off an address that they share.
         let byIsUnchanged = Dictionary(grouping: requests, by: \.isUnchanged)
         for request in byIsUnchanged[true, default: []] + byIsUnchanged[false, default: []] {
-            for address in request.service.ingressAddresses where ledger.conflict(of: request, at: address) == nil {
-                ledger.give(address, to: request)
+            for address in request.service.ingressAddresses where allocations.conflict(of: request, at: address) == nil
+            {
+                allocations.give(address, to: request)
             }
         }
         for service in self.exposed {
             let addresses = service.spec.externalIPs.compactMap { IPAddress($0) } + service.ingressAddresses
-            for address in addresses where ledger.holders[address] == nil { ledger.outsiders[address] = service.title }
+            for address in addresses where allocations.holders[address] == nil {
+                allocations.outsiders[address] = service.title
+            }
         }
         for node in self.nodes {
             // Any other node could name a Service's address, to have it taken away.
-            for address in node.addresses where node.isTrusted || ledger.holders[address] == nil {
-                ledger.outsiders[address] = "node \(node.name)"
+            for address in node.addresses where node.isTrusted || allocations.holders[address] == nil {
+                allocations.outsiders[address] = "node \(node.name)"
             }
         }
         let named = Set(requests.flatMap(\.addresses))
-        return requests.map { self.grant($0, ledger: &ledger, named: named) }
+        return requests.map { self.grant($0, allocations: &allocations, named: named) }
     }
 
-    private func grant(_ request: AddressRequest, ledger: inout Ledger, named: Set<IPAddress>) -> AddressGrant {
+    private func grant(_ request: AddressRequest, allocations: inout Allocations, named: Set<IPAddress>) -> AddressGrant
+    {
         let service = request.service
         let families = request.service.spec.ipFamilies
         var grant = AddressGrant(service: service, source: .pool, requestDigest: request.digest)
-        let refusals = request.addresses.compactMap { address in
-            self.refusal(of: address, to: request, ledger: ledger).map { "\(address) \($0)" }
+        let rejections = request.addresses.compactMap { address in
+            self.rejection(of: address, to: request, allocations: allocations).map { "\(address) \($0)" }
         }
-        if let problem = request.mistake ?? refusals.first {
+        if let problem = request.mistake ?? rejections.first {
             grant.problems = ["\(request.field): \(problem)"]
             return grant
         }
-        let shared = request.sharingKey.flatMap { ledger.bySharingKey[$0] } ?? []
+        let shared = request.sharingKey.flatMap { allocations.bySharingKey[$0] } ?? []
         for family in families {
             let all = self.pool.addresses(isIPv4: family == .ipv4)
             let preferred = [request.addresses, service.ingressAddresses, shared].joined().first {
-                $0.family.inService == family && self.refusal(of: $0, to: request, ledger: ledger) == nil
+                $0.family.inService == family && self.rejection(of: $0, to: request, allocations: allocations) == nil
             }
             let address =
                 preferred
-                ?? all.first { ledger.holders[$0] == nil && ledger.outsiders[$0] == nil && !named.contains($0) }
+                ?? all.first {
+                    allocations.holders[$0] == nil && allocations.outsiders[$0] == nil && !named.contains($0)
+                }
             if let address {
-                ledger.give(address, to: request)
+                allocations.give(address, to: request)
                 grant.addresses.append(address)
             } else if all.contains(where: { _ in true }) {
                 grant.problems.append(
@@ -99,8 +105,8 @@ struct PoolAddressGrants {
         return grant
     }
 
-    private func refusal(of address: IPAddress, to request: AddressRequest, ledger: Ledger) -> String? {
-        self.pool.contains(address) ? ledger.conflict(of: request, at: address) : "is not in the pool \(self.pool)"
+    private func rejection(of address: IPAddress, to request: AddressRequest, allocations: Allocations) -> String? {
+        self.pool.contains(address) ? allocations.conflict(of: request, at: address) : "is not in the pool \(self.pool)"
     }
 }
 

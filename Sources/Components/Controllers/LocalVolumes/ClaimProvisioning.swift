@@ -31,7 +31,7 @@ struct ClaimProvisioning: Sendable {
         guard self.claim.spec.volumeAttributesClassName ?? "" == "" else {
             return self.failed("CSI driver does not support VolumeAttributesClass: a directory has nothing to modify")
         }
-        if let former = self.claim.formerVolume { return self.revive(former) }
+        if let former = self.claim.formerVolume { return self.recover(former) }
         let source = self.claim.spec.dataSource
         switch (source?.apiGroup ?? "", source?.kind) {
         case ("", nil) where self.claim.spec.dataSourceRef == nil: return self.createEmpty()
@@ -50,14 +50,14 @@ struct ClaimProvisioning: Sendable {
         guard let name = self.selectedNode else { return self.selectNode() }
         let node = self.world.get(CoreV1.Node.self, ObjectKey(name: name))
         let state = DriverNode(node)
-        guard let obstacle = state.obstacle(name) else { return self.create(on: name, from: nil) }
+        guard let blocker = state.blocker(name) else { return self.create(on: name, from: nil) }
         let born = node?.metadata.creationTimestamp.instant
         if state == .unregistered, let end = born.map({ $0 + Self.registrationTime }), self.now < end {
             var result = Reconciliation()
             result.requeue(at: end)
             return result
         }
-        return self.rescheduled(obstacle)
+        return self.rescheduled(blocker)
     }
 
     /// Selects a node for `Immediate` binding. The choice is recorded, so that a retry goes to the same node.
@@ -120,7 +120,7 @@ struct ClaimProvisioning: Sendable {
     }
 
     /// Takes over the data of a deleted volume, which the node gives only to a claim of the same namespace and name.
-    private func revive(_ name: String) -> Reconciliation {
+    private func recover(_ name: String) -> Reconciliation {
         guard let node = self.selectedNode ?? self.claim.metadata.annotations[LocalVolumeProvisioner.copying] else {
             return self.failed(
                 "the annotation \(VolumeAnnotation.selectedNode) must name the node of the volume \(name)"
@@ -138,7 +138,7 @@ struct ClaimProvisioning: Sendable {
 
     /// A copy is made where its source is, whichever node the scheduler chose: the pod then follows its volume.
     private func copy(_ source: CSI.VolumeContentSource?, on node: String) -> Reconciliation {
-        if let obstacle = DriverNode(named: node, self.world).obstacle(node) { return self.failed(obstacle) }
+        if let blocker = DriverNode(named: node, self.world).blocker(node) { return self.failed(blocker) }
         let mark = LocalVolumeProvisioner.copying
         if self.isCopying, self.claim.metadata.annotations[mark] == node { return self.create(on: node, from: source) }
         let finalizers = self.claim.metadata.finalizers.filter { $0 != mark } + [mark]

@@ -21,7 +21,7 @@ enum DriverNode: Hashable, Sendable {
     }
 
     /// The reason not to call; nil if there is none. A call to a node that is down would hold a worker for long.
-    func obstacle(_ name: String) -> String? {
+    func blocker(_ name: String) -> String? {
         switch self {
         case .gone: "node \"\(name)\" not found"
         case .notReady: "node \"\(name)\" is not ready"

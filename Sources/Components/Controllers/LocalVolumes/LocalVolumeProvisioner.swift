@@ -43,11 +43,11 @@ struct LocalVolumeProvisioner: Controller {
     func reconcile(_ key: ObjectKey, _ world: borrowing World, now: Instant) -> Reconciliation {
         guard let claim = world.get(CoreV1.PersistentVolumeClaim.self, key) else { return Reconciliation() }
         let made = world.get(CoreV1.PersistentVolume.self, ObjectKey(name: claim.provisionedName))
-        // The volume that a claim revives may still be that of its predecessor.
+        // The volume that a claim recovers may still be that of its predecessor.
         let isMade = made != nil && (claim.formerVolume == nil || made?.spec.claimRef?.uid == claim.metadata.uid)
         let isWaiting = !claim.metadata.isDeleting && claim.spec.volumeName.isEmpty
         if isMade || !isWaiting {
-            // Until it is bound, only its annotation says that a claim has a revived volume, and needs no new one.
+            // Until it is bound, only its annotation says that a claim has a recovered volume, and needs no new one.
             guard claim.metadata.finalizers.contains(Self.copying), !isWaiting || claim.formerVolume == nil else {
                 return Reconciliation()
             }
@@ -61,9 +61,9 @@ struct LocalVolumeProvisioner: Controller {
             let namespace = world.get(CoreV1.Namespace.self, ObjectKey(name: key.namespace))
         else { return Reconciliation() }
         if let text = Self.evadedQuota(of: claim, world) {
-            var refusal = Reconciliation()
-            refusal.events = [EventNote(object: claim, type: .warning, reason: "ProvisioningFailed", message: text)]
-            return refusal
+            var rejection = Reconciliation()
+            rejection.events = [EventNote(object: claim, type: .warning, reason: "ProvisioningFailed", message: text)]
+            return rejection
         }
         let provisioning = ClaimProvisioning(
             claim: claim,
@@ -125,7 +125,7 @@ struct LocalVolumeProvisioner: Controller {
 }
 
 extension CoreV1.PersistentVolumeClaim {
-    /// The name of the volume that it gets, in the API and on the node. A volume keeps its name when it is revived.
+    /// The name of the volume that it gets, in the API and on the node. A volume keeps its name when it is recovered.
     var provisionedName: String { self.formerVolume ?? self.newVolumeName }
 
     /// True if it has no volume yet, and is to get the local one with this ID.

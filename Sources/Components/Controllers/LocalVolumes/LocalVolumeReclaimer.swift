@@ -36,7 +36,7 @@ struct LocalVolumeReclaimer: Controller {
         let node = DriverNode(named: handle.node, world)
         // A deleted node may come back with its disk, so the data are given up only if somebody deletes the PV.
         if node == .gone, isDeleting { return Self.hold(volume, false) }
-        if let obstacle = node.obstacle(handle.node) { return Self.failed(volume, obstacle) }
+        if let blocker = node.blocker(handle.node) { return Self.failed(volume, blocker) }
         return Self.confirmingRelease(of: volume) { Self.delete(volume, handle, now: now) }
     }
 

@@ -39,7 +39,7 @@ struct LocalVolumeResizer: Controller {
             claim.status.capacity["storage"] = volume.spec.capacity["storage"]
             return Self.report(claim, reason: "VolumeResizeSuccessful", "Resize volume succeeded")
         }
-        if let cause = DriverNode(named: handle.node, world).obstacle(handle.node) { return Self.failed(claim, cause) }
+        if let cause = DriverNode(named: handle.node, world).blocker(handle.node) { return Self.failed(claim, cause) }
         let request = CSI.ControllerExpandVolumeRequest {
             $0.volumeId = handle.id
             $0.capacityRange.requiredBytes = target.amount.value

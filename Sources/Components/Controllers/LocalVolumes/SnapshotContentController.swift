@@ -78,8 +78,8 @@ extension SnapshotContentController {
         }
 
         private func create(_ handle: LocalHandle, of volume: String, parameters: [String: String]) -> Reconciliation {
-            if let obstacle = DriverNode(named: handle.node, self.world).obstacle(handle.node) {
-                return self.failedToCreate(obstacle)
+            if let blocker = DriverNode(named: handle.node, self.world).blocker(handle.node) {
+                return self.failedToCreate(blocker)
             }
             let request = CSI.CreateSnapshotRequest {
                 $0.name = handle.id
@@ -137,7 +137,7 @@ extension SnapshotContentController {
                 let text = "Failed to delete snapshot: \($0)"
                 return Reconciliation(failing: self.content.reference, reason: "SnapshotDeleteError", text)
             }
-            if let obstacle = node.obstacle(handle.node) { return failed(obstacle) }
+            if let blocker = node.blocker(handle.node) { return failed(blocker) }
             let request = CSI.DeleteSnapshotRequest { $0.snapshotId = handle.id }
             return Reconciliation(calling: CSI.ControllerService.deleteSnapshot, request, on: handle.node) { answer in
                 guard case .failure(let status) = answer else { return release }

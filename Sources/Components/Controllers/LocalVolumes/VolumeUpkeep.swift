@@ -66,7 +66,7 @@ struct VolumeUpkeep: Sendable {
         case .write(let binding):
             try await self.client.update(present.bound(as: binding, now: SystemWallClock().now().secondsSinceEpoch))
         case .order(var order, let node):
-            if case .revive = order.action, let claim = present.spec.claimRef {
+            if case .recover = order.action, let claim = present.spec.claimRef {
                 let namespace = self.world.get(CoreV1.Namespace.self, ObjectKey(name: claim.namespace))
                 // A namespace that is not in the cache yet is there in the next round.
                 guard let tenant = namespace?.firstUID else { return false }

@@ -48,7 +48,7 @@ package struct ResourceClaimController: Controller {
             return Reconciliation()
         }
         let owned = world.list(ResourceV1.ResourceClaim.self, by: .owner, pod.metadata.uid)
-            .filter { $0.metadata.namespace == key.namespace && ResourceClaims.ownerFault(of: $0, for: pod) == nil }
+            .filter { $0.metadata.namespace == key.namespace && ResourceClaims.ownerMismatch(of: $0, for: pod) == nil }
         var result = Reconciliation()
         var statuses: [JSONValue] = []
         for entry in pod.spec.resourceClaims {

@@ -106,10 +106,10 @@ package final class SleepController: Controller {
             return Reconciliation([workload.scaling(to: workload.replicas)])
         }
         let services = workload.services(world)
-        let obstacle = workload.obstacle(with: services)
-        guard obstacle == nil, let idleTime = workload.idleTime else {
+        let blocker = workload.blocker(with: services)
+        guard blocker == nil, let idleTime = workload.idleTime else {
             var result = workload.formerReplicas == nil ? .init() : Self.wake(workload, "as it may no longer sleep")
-            result.events = obstacle.map { [workload.event(.warning, reason: "CannotSleep", $0)] } ?? []
+            result.events = blocker.map { [workload.event(.warning, reason: "CannotSleep", $0)] } ?? []
             return result
         }
         let used = services.first { Self.isReported("\(ObjectKey($0.metadata))", world) }

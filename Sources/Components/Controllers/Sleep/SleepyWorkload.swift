@@ -77,7 +77,7 @@ struct SleepyWorkload {
     var formerReplicas: Int32? { self.metadata.annotations[Self.replicasAnnotation].map { max(Int32($0) ?? 1, 1) } }
 
     /// Returns the reason why the workload's wish to sleep is refused.
-    func obstacle(with services: [CoreV1.Service]) -> String? {
+    func blocker(with services: [CoreV1.Service]) -> String? {
         guard let text = self.metadata.annotations[Self.idleTimeAnnotation] else { return nil }
         if self.idleTime == nil {
             return "\(Self.idleTimeAnnotation): \"\(text.prefix(64))\" is not a duration from 5s to 8760h, such as 15m"

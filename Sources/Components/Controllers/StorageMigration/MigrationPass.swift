@@ -69,12 +69,13 @@ struct MigrationPass: Sendable {
         return request
     }
 
-    /// A refusal ends the migration. After any other error the pass is repeated.
+    /// A rejection ends the migration. After any other error the pass is repeated.
     private func stop(for error: any Error) -> Reconciliation {
-        guard let refusal = error as? StatusError, refusal.code < 500, ![401, 429].contains(refusal.code) else {
+        guard let statusError = error as? StatusError, statusError.code < 500, ![401, 429].contains(statusError.code)
+        else {
             return Reconciliation(failure: "\(error)")
         }
-        let cause = String(decoding: refusal.message.utf8.prefix(Self.errorBytesMax), as: UTF8.self)
+        let cause = String(decoding: statusError.message.utf8.prefix(Self.errorBytesMax), as: UTF8.self)
         return self.migration.failing("migration encountered unhandled error: \(cause)", now: self.now)
     }
 }

@@ -17,7 +17,7 @@ struct RoutingReconciler {
     /// problems.
     private static let reminderInterval = Duration.seconds(1800)
     /// The pause after a quota or a policy has refused a Gateway's Service. Any tenant can bring that about.
-    private static let refusalInterval = Duration.seconds(30)
+    private static let rejectionInterval = Duration.seconds(30)
     private static let eventsPerObjectMax = 10
     /// The limit that keeps changed routes from waiting while all Ingresses get a new status. The writes
     /// themselves bring about the next pass.
@@ -42,7 +42,7 @@ struct RoutingReconciler {
     /// The problems and addresses last recorded for each of our Ingresses, by UID.
     private var reported: [String: (problems: [FieldProblem], addresses: [String], time: Instant)] = [:]
     /// The times at which Services were refused, by their owners' UIDs and versions.
-    private var refusals: [String: Instant] = [:]
+    private var rejections: [String: Instant] = [:]
     private var hasFailed = false
     private var statusesWritten = 0
 
@@ -78,7 +78,7 @@ struct RoutingReconciler {
                     self.fail(to: "publish routes", cause: error, holdsUpLoop: true)
                 }
                 if !self.hasFailed { self.logger.succeeded(to: "reconcile routes") }
-                let pause = self.refusals.isEmpty ? Self.reminderInterval : Self.refusalInterval
+                let pause = self.rejections.isEmpty ? Self.reminderInterval : Self.rejectionInterval
                 return .within(self.hasFailed ? Self.retryInterval : pause)
             }
         }
@@ -197,15 +197,15 @@ struct RoutingReconciler {
         for service in writer.leftovers(besides: all.map(\.service)) {
             await self.attempt { _ in try await writer.delete(service) }
         }
-        self.refusals = self.refusals.filter { now - $0.value < Self.refusalInterval }
+        self.rejections = self.rejections.filter { now - $0.value < Self.rejectionInterval }
         for objects in all {
             let version = "\(objects.owner.uid) \(objects.version)"
             await self.attempt { reconciler in
                 do {
                     for slice in objects.slices { try await writer.write(slice) }
-                    if reconciler.refusals[version] == nil { try await writer.write(objects.service) }
+                    if reconciler.rejections[version] == nil { try await writer.write(objects.service) }
                 } catch let error as StatusError where [400, 403, 422].contains(error.code) {
-                    reconciler.refusals[version] = now
+                    reconciler.rejections[version] = now
                     let owner = objects.owner
                     reconciler.events.record(owner, .warning, reason: "FailedToWriteService", message: "\(error)")
                 }

@@ -11,7 +11,7 @@ struct BackendTLSPolicies {
         /// The CA certificates; nil for those of the system.
         var authorities: AuthorityBundle?
         /// The reason why it is not accepted.
-        var refusal: FieldProblem?
+        var rejection: FieldProblem?
         /// The first target that an older policy has. The other targets are not affected.
         var conflict: FieldProblem?
         /// The verification; nil if the policy is refused, in which case its targets must get no requests.
@@ -76,7 +76,7 @@ struct BackendTLSPolicies {
                 let authority = try self.all[index].authorities?.admit(to: &builder)
                 self.all[index].tls = .init(trust: authority.map { .authority($0) } ?? .system, serverName: name)
             } catch {
-                self.all[index].refusal = error
+                self.all[index].rejection = error
             }
         }
     }

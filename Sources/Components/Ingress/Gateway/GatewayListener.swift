@@ -31,7 +31,7 @@ struct GatewayListener {
     private(set) var kinds: [GatewayKind] = []
     private(set) var keyPairs: [(secret: ObjectKey, pem: String)] = []
     /// The reason why it is not accepted.
-    var refusal: FieldProblem?
+    var rejection: FieldProblem?
     var conflict: FieldProblem?
     private(set) var badReference: FieldProblem?
     var attachedRoutes = 0
@@ -49,7 +49,7 @@ struct GatewayListener {
         [RoutingScope(namespace: self.owner.key.namespace), RoutingScope(gateway: self.gateway)]
     }
     var isHTTP: Bool { self.transport == .http || self.terminates }
-    var isAccepted: Bool { self.refusal == nil && self.conflict == nil }
+    var isAccepted: Bool { self.rejection == nil && self.conflict == nil }
     /// True if it is served, as soon as it has no `delay`.
     var isValid: Bool { self.isAccepted && !self.kinds.isEmpty && self.terminates != self.keyPairs.isEmpty }
     private var terminates: Bool { self.field.content?.protocol == "HTTPS" }
@@ -80,7 +80,7 @@ struct GatewayListener {
             }
             try self.readCertificates(of: owner, in: documents)
         } catch {
-            self.refusal = error
+            self.rejection = error
         }
     }
 
@@ -88,20 +88,20 @@ struct GatewayListener {
     /// - Parameter taken: the proxies' ports that belong to Gateways with their own addresses.
     mutating func share(_ settings: IngressSettings, services: ServiceDirectory, taken: Set<Int>) {
         self.isShared = true
-        guard self.refusal == nil else { return }
+        guard self.rejection == nil else { return }
         let port = self.port
         let path = self.field.port.location
         let advice = "`addresses: [{type: IPAddress}]` gives the Gateway an address of its own"
         if self.transport == .udp {
             // At the nodes' addresses the load balancer checks the port. Any other would have another address.
             guard settings.gatewayAddresses != .clusterIPs else { return }
-            self.refusal = FieldProblem("PortUnavailable", at: path, "UDP is not served at the nodes; \(advice)")
+            self.rejection = FieldProblem("PortUnavailable", at: path, "UDP is not served at the nodes; \(advice)")
         } else if let conflict = services.conflict(onPort: port, at: path) {
-            self.refusal = conflict
+            self.rejection = conflict
         } else if taken.contains(port)
             || (settings.reservedPorts + [ProxyService.usualProxyPorts]).contains(where: { $0 ~= port })
         {
-            self.refusal = FieldProblem(
+            self.rejection = FieldProblem(
                 "PortUnavailable",
                 at: path,
                 "the nodes need port \(port) themselves; \(advice)"
@@ -115,7 +115,7 @@ struct GatewayListener {
 
     /// Reserves the listener's host, table space and key pairs, or records why it cannot have them.
     mutating func admit(to builder: inout TableBuilder) {
-        guard self.refusal == nil else { return }
+        guard self.rejection == nil else { return }
         let namespace = self.owner.key.namespace
         do throws(FieldProblem) {
             defer { self.badReference = self.badReference ?? self.clients?.bundle.badReference }
@@ -123,7 +123,7 @@ struct GatewayListener {
             let key = try self.clients?.bundle.admit(to: &builder)
             self.clients?.key = key
         } catch {
-            return self.refusal = error
+            return self.rejection = error
         }
         if self.isShared,
             var problem = builder.owners.problem(
@@ -240,11 +240,11 @@ struct GatewayListener {
 
     /// Its entry in its owner's status.
     func status(replacing old: JSONValue?, by writer: ConditionWriter) -> JSONValue {
-        let cause = self.refusal ?? self.conflict ?? self.badReference
+        let cause = self.rejection ?? self.conflict ?? self.badReference
         // Only a ListenerSet's entries have a conflict as the reason for not being programmed.
         let reason = (self.owner.kind == .listenerSet ? self.conflict?.reason : nil) ?? "Invalid"
         let verdicts: [ConditionWriter.Verdict] = [
-            .of("Accepted", unless: self.refusal ?? self.conflict),
+            .of("Accepted", unless: self.rejection ?? self.conflict),
             .init(
                 type: "Conflicted",
                 isTrue: self.conflict != nil,

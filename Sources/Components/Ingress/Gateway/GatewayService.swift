@@ -50,14 +50,14 @@ struct GatewayService {
     var isPrivate: Bool { !self.visibilities.isEmpty }
 
     /// The reason why a listener cannot be had.
-    func refusal(of listener: GatewayListener) -> FieldProblem? {
+    func rejection(of listener: GatewayListener) -> FieldProblem? {
         guard self.isPrivate, listener.transport == .udp else { return nil }
         let text = "UDP cannot be kept inside the cluster; use a Service of the type ClusterIP for it"
         return FieldProblem("UnsupportedProtocol", at: listener.field.location, text)
     }
 
     /// The reason why its visibility or `spec.addresses` cannot be had in this cluster.
-    var refusal: FieldProblem? {
+    var rejection: FieldProblem? {
         if let value = self.visibilities.first(where: { $0 != Self.visibility.value }) {
             let text = "is \"\(value.prefix(63))\", and must be \(Self.visibility.value) or absent"
             return FieldProblem("Invalid", at: "annotations[\(Self.visibility.key)]", text)

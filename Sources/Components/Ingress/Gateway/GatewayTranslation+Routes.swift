@@ -45,7 +45,7 @@ extension GatewayTranslation {
     mutating func attach(_ route: GatewayAPI.Route, builder: inout TableBuilder) {
         let attachments = self.attachments(of: route)
         var reader = RouteReader(route, in: self.documents, backends: self.backends)
-        var fault: FieldProblem? = nil
+        var routeProblem: FieldProblem? = nil
         var isRead: Bool = false
         do throws(FieldProblem) {
             if !attachments.isEmpty {
@@ -55,19 +55,19 @@ extension GatewayTranslation {
                 _ = try reader.rules(at: RouteReader.Origin())
             }
         } catch {
-            fault = error
+            routeProblem = error
         }
         var entries: [Entry] = []
         var problems: [FieldProblem] = []
         for attachment in attachments {
-            var refusal = fault
+            var rejection = routeProblem
             do throws(FieldProblem) {
-                if fault == nil { try self.add(route, by: attachment, reader: &reader, builder: &builder) }
+                if routeProblem == nil { try self.add(route, by: attachment, reader: &reader, builder: &builder) }
             } catch {
-                refusal = error
+                rejection = error
             }
-            var accepted = ConditionWriter.Verdict.of("Accepted", unless: refusal)
-            if let problem = refusal ?? reader.ignored {
+            var accepted = ConditionWriter.Verdict.of("Accepted", unless: rejection)
+            if let problem = rejection ?? reader.ignored {
                 accepted.message = problem.message
                 if !problems.contains(problem) { problems.append(problem) }
             }

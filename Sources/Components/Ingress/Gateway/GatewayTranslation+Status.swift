@@ -15,7 +15,7 @@ extension GatewayTranslation {
     mutating func acceptClasses(features: [String]) -> [String: Bool] {
         var classes: [String: Bool] = [:]
         for own in self.documents.classes where own.spec?.controllerName == IngressNames.controller {
-            let problem = Self.refusal(ofParameters: DocumentField(spec: own.spec).parametersRef)
+            let problem = Self.rejection(ofParameters: DocumentField(spec: own.spec).parametersRef)
             let old = own.status?["conditions"]
             let conditions = self.writer(for: own).conditions([.of("Accepted", unless: problem)], replacing: old)
             var fields = ["conditions": conditions]
@@ -28,7 +28,7 @@ extension GatewayTranslation {
         return classes
     }
 
-    static func refusal(ofParameters field: DocumentField<GatewayAPI.Reference>) -> FieldProblem? {
+    static func rejection(ofParameters field: DocumentField<GatewayAPI.Reference>) -> FieldProblem? {
         field.exists ? FieldProblem("InvalidParameters", at: field.location, "this controller takes none") : nil
     }
 
@@ -64,7 +64,8 @@ extension GatewayTranslation {
         var verdicts = [accepted, programmed]
         // A Gateway that is refused for its `addresses` can still go back to those of the nodes.
         let gateway = site.service.gateway
-        if site.service.hasOwnAddress, site.gateway.refusal == nil || gateway.isTrue(GatewayService.ownAddressCondition)
+        if site.service.hasOwnAddress,
+            site.gateway.rejection == nil || gateway.isTrue(GatewayService.ownAddressCondition)
         {
             verdicts.append(site.service.verdict)
         }
@@ -86,7 +87,7 @@ extension GatewayTranslation {
     /// Decides the status of a policy, with an entry for each Gateway that leads to one of its Services.
     mutating func report(_ policy: BackendTLSPolicies.Policy) {
         let verdicts: [ConditionWriter.Verdict] = [
-            .of("Accepted", unless: policy.refusal ?? policy.conflict),
+            .of("Accepted", unless: policy.rejection ?? policy.conflict),
             .of("ResolvedRefs", unless: policy.authorities?.badReference),
         ]
         let old = policy.document.status?["ancestors"]?.array ?? []
@@ -133,8 +134,8 @@ extension GatewayTranslation {
         let listeners = self.listeners[parent.listeners]
         let valid = listeners.filter(\.isValid)
         let invalid = listeners.filter { !$0.isValid }.map(\.name)
-        var accepted = ConditionWriter.Verdict.of("Accepted", unless: parent.refusal)
-        if parent.refusal == nil, !invalid.isEmpty {
+        var accepted = ConditionWriter.Verdict.of("Accepted", unless: parent.rejection)
+        if parent.rejection == nil, !invalid.isEmpty {
             accepted.isTrue = listeners.contains(where: \.isAccepted)
             accepted.reason = "ListenersNotValid"
             accepted.message = "spec.listeners: see the conditions of \(invalid.joined(separator: ", "))"
@@ -156,7 +157,7 @@ extension GatewayTranslation {
         var fields = fields
         fields["conditions"] = writer.conditions(verdicts, replacing: old?["conditions"])
         fields["listeners"] = .array(entries)
-        let problems = listeners.compactMap { $0.refusal ?? $0.conflict ?? $0.badReference }
+        let problems = listeners.compactMap { $0.rejection ?? $0.conflict ?? $0.badReference }
         self.set(fields, of: parent.document, problems: problems)
     }
 

@@ -19,7 +19,7 @@ struct GatewayTranslation {
         var document: any GatewayDocument
         var gateway: ObjectKey
         /// The reason why it is not accepted, whatever its listeners are.
-        var refusal: FieldProblem?
+        var rejection: FieldProblem?
         /// Its range in `listeners`.
         var listeners: Range<Int>
     }
@@ -86,19 +86,25 @@ struct GatewayTranslation {
         for gateway in documents.gateways {
             guard let isAccepted = classes[gateway.spec?.gatewayClassName ?? ""] else { continue }
             let service = GatewayService(for: gateway, supply: settings.gatewayAddresses, world: world)
-            let refusal =
+            let rejection =
                 isAccepted
-                ? service.refusal
-                    ?? Self.refusal(ofParameters: DocumentField(spec: gateway.spec).infrastructure.parametersRef)
+                ? service.rejection
+                    ?? Self.rejection(ofParameters: DocumentField(spec: gateway.spec).infrastructure.parametersRef)
                 : FieldProblem("Invalid", at: "spec.gatewayClassName", "the class is not accepted")
-            let parent = self.read(gateway.spec?.listeners, in: gateway, of: gateway, refusal: refusal, world: world)
+            let parent = self.read(
+                gateway.spec?.listeners,
+                in: gateway,
+                of: gateway,
+                rejection: rejection,
+                world: world
+            )
             let own = (sets[gateway.key] ?? []).map {
-                let refusal = self.refusal(of: $0, by: gateway, isAccepted: parent.refusal == nil)
-                return self.read($0.spec?.listeners, in: $0, of: gateway, refusal: refusal, world: world)
+                let rejection = self.rejection(of: $0, by: gateway, isAccepted: parent.rejection == nil)
+                return self.read($0.spec?.listeners, in: $0, of: gateway, rejection: rejection, world: world)
             }
             let all = parent.listeners.lowerBound..<self.listeners.count
-            for index in all where self.listeners[index].refusal == nil {
-                self.listeners[index].refusal = service.refusal(of: self.listeners[index])
+            for index in all where self.listeners[index].rejection == nil {
+                self.listeners[index].rejection = service.rejection(of: self.listeners[index])
             }
             self.sites.append(Site(gateway: parent, sets: own, service: service, listeners: all))
         }
@@ -111,7 +117,7 @@ struct GatewayTranslation {
             let metadata = parent.document.metadata
             let sharing = HostRequest.Sharing(metadata)
             let since = metadata.creationTimestamp.seconds
-            for listener in self.listeners[parent.listeners] where listener.refusal == nil {
+            for listener in self.listeners[parent.listeners] where listener.rejection == nil {
                 if listener.isShared {
                     demand.hosts.append(
                         .init(claim: listener.claim, gateway: listener.gateway, sharing: sharing, since: since)
@@ -182,24 +188,24 @@ struct GatewayTranslation {
         _ listeners: [GatewayAPI.Listener]?,
         in document: any GatewayDocument,
         of gateway: GatewayAPI.Gateway,
-        refusal: FieldProblem?,
+        rejection: FieldProblem?,
         world: World
     ) -> Parent {
         let start = self.listeners.count
         // A ListenerSet that is not allowed learns nothing about the Gateway.
-        let count = document.kind == .listenerSet && refusal != nil ? 0 : Self.listenersMax
+        let count = document.kind == .listenerSet && rejection != nil ? 0 : Self.listenersMax
         for field in DocumentField(content: listeners, location: "spec.listeners").elements.prefix(count) {
             var listener = GatewayListener(field, of: document, gateway: gateway, in: self.documents, world: world)
-            listener.refusal = listener.refusal ?? refusal
+            listener.rejection = listener.rejection ?? rejection
             self.listeners.append(listener)
         }
         let range = start..<self.listeners.count
-        let parent = Parent(document: document, gateway: gateway.key, refusal: refusal, listeners: range)
+        let parent = Parent(document: document, gateway: gateway.key, rejection: rejection, listeners: range)
         self.parents[document.kind, default: [:]][document.key] = parent
         return parent
     }
 
-    private func refusal(of set: GatewayAPI.ListenerSet, by gateway: GatewayAPI.Gateway, isAccepted: Bool)
+    private func rejection(of set: GatewayAPI.ListenerSet, by gateway: GatewayAPI.Gateway, isAccepted: Bool)
         -> FieldProblem?
     {
         let field = DocumentField(spec: gateway.spec).allowedListeners.namespaces
@@ -255,7 +261,11 @@ struct GatewayTranslation {
                 if ports.count < GatewayService.portsMax { ports.insert(listener.portName) }
                 guard !ports.contains(listener.portName) else { continue }
                 let text = "the Gateway has \(ports.count) other ports, which is the limit"
-                self.listeners[index].refusal = FieldProblem("PortUnavailable", at: listener.field.port.location, text)
+                self.listeners[index].rejection = FieldProblem(
+                    "PortUnavailable",
+                    at: listener.field.port.location,
+                    text
+                )
             }
             earlier.add(self.listeners[parent.listeners])
         }

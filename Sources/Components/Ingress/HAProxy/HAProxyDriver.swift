@@ -33,7 +33,7 @@ struct HAProxyDriver {
 
     /// HAProxy names one bad certificate per check of its configuration. After this many from one namespace, the rest
     /// of that namespace's new certificates wait for the next pass, so that they do not delay everybody's changes.
-    private static let refusalsPerPassMax = 4
+    private static let rejectionsPerPassMax = 4
     private static let processors = System.coreCount
 
     private let process: HAProxyProcess
@@ -108,18 +108,18 @@ struct HAProxyDriver {
             if try await self.updateServers(of: configuration, to: servers) { return self.note(running, has: servers) }
         }
         if running != nil, try await self.reloadUnchecked(configuration, servers: servers) { return }
-        var refusals: [Substring: Int] = [:]
+        var rejections: [Substring: Int] = [:]
         while configuration.listens {
             let text = try await offloaded { [configuration] in configuration.text { servers[$0] } }
-            guard let complaint = try await self.process.install(text, files: configuration.files) else { break }
-            let named = table.keyPairs.filter { complaint.contains(HAProxyConfiguration.file(ofKeyPair: $0.key)) }
+            guard let errorOutput = try await self.process.install(text, files: configuration.files) else { break }
+            let named = table.keyPairs.filter { errorOutput.contains(HAProxyConfiguration.file(ofKeyPair: $0.key)) }
             guard !self.refusedPEMs.isSuperset(of: named.values) else {
-                throw IngressError("haproxy refuses its configuration: \(complaint)")
+                throw IngressError("haproxy refuses its configuration: \(errorOutput)")
             }
             self.refusedPEMs.formUnion(named.values)
-            for name in named.keys { refusals[Self.namespace(ofKeyPair: name), default: 0] += 1 }
+            for name in named.keys { rejections[Self.namespace(ofKeyPair: name), default: 0] += 1 }
             table.keyPairs = table.keyPairs.filter { name, pem in
-                refusals[Self.namespace(ofKeyPair: name), default: 0] < Self.refusalsPerPassMax
+                rejections[Self.namespace(ofKeyPair: name), default: 0] < Self.rejectionsPerPassMax
                     || self.acceptedPEMs.contains(pem) || self.refusedPEMs.contains(pem)
             }
             configuration = try await self.render(table)

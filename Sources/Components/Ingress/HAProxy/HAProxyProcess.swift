@@ -136,7 +136,7 @@ package struct HAProxyProcess: Sendable {
     func install(_ text: String, files: [String: String]) async throws -> String? {
         try await offloaded {
             try self.writeCandidate(text, files: files)
-            if let complaint = try self.run(["-c", "-f", self.candidatePath]) { return complaint }
+            if let errorOutput = try self.run(["-c", "-f", self.candidatePath]) { return errorOutput }
             try Files.rename(self.candidatePath, to: self.configurationPath)
             try self.removeFiles(except: files)
             return nil
@@ -144,8 +144,8 @@ package struct HAProxyProcess: Sendable {
     }
 
     /// Installs a configuration without the check, which takes as long as a reload. The former one is restored if
-    /// `trial` throws.
-    func install(_ text: String, files: [String: String], trial: () async throws -> Void) async throws {
+    /// `verify` throws.
+    func install(_ text: String, files: [String: String], verify: () async throws -> Void) async throws {
         let former = try await offloaded {
             let former = try Files.read(self.configurationPath)
             try self.writeCandidate(text, files: files)
@@ -153,7 +153,7 @@ package struct HAProxyProcess: Sendable {
             return former
         }
         do {
-            try await trial()
+            try await verify()
         } catch  where !Task.isCancelled {
             try await offloaded { try self.write(former, to: self.configurationPath) }
             throw error
@@ -204,8 +204,8 @@ package struct HAProxyProcess: Sendable {
         try await offloaded {
             // They belong to root if an earlier release has left them.
             for path in [self.pidPath, self.socketPath] { try Files.remove(path) }
-            guard let complaint = try self.run(arguments, in: self.makeGroups()) else { return }
-            throw IngressError("start haproxy: \(complaint)")
+            guard let errorOutput = try self.run(arguments, in: self.makeGroups()) else { return }
+            throw IngressError("start haproxy: \(errorOutput)")
         }
     }
 

@@ -19,15 +19,15 @@ struct PatternMaps {
     }
 
     /// The map files: `cheap` or `costly` for each host, `cheap` for the subjects that can be decided, and the routes.
-    var texts: (hosts: String, trials: String, routes: String) {
-        var texts = (hosts: "", trials: "", routes: "")
+    var texts: (hosts: String, probes: String, routes: String) {
+        var texts = (hosts: "", probes: "", routes: "")
         for (host, entries) in self.hosts.sorted(by: { $0.key < $1.key }) {
             let start = #"(?m)\A\#(HAProxyText.pattern(matching: String(host.prefix(1000))))\n"#
             let costly = entries.map(\.pattern).filter { $0.cost > 0 }
             texts.hosts += "\(host) \(costly.isEmpty ? "cheap" : "costly")\n"
             if (1...RoutingPattern.costPerHostMax).contains(costly.reduce(0) { $0 + $1.cost }) {
                 let all = costly.map { "(?i:\($0.expression))|" }.joined()
-                texts.trials += Self.limited("\(start)(?n:\(all))", steps: Self.stepsMax) + " cheap\n"
+                texts.probes += Self.limited("\(start)(?n:\(all))", steps: Self.stepsMax) + " cheap\n"
             }
             for (pattern, route) in entries {
                 let expression = Self.limited("\(start)(?ni:\(pattern.expression))", steps: 2 * Self.stepsMax)

@@ -18,9 +18,9 @@ struct RequestRules {
     /// The rules for the frontend at which the port's connections arrive.
     var connection: [String] {
         // The first rule must see the real peer, and not the one that a PROXY header names.
-        let refusal = "tcp-request connection reject unless { src -f \(Self.insidersFile) } || { src_is_local }"
+        let rejectRule = "tcp-request connection reject unless { src -f \(Self.insidersFile) } || { src_is_local }"
         let header = "tcp-request connection expect-proxy layer4 if { src -f \(Self.trustedFile) }"
-        return (self.port.isPrivate == true ? [refusal] : []) + (self.settings.usesProxyProtocol ? [header] : [])
+        return (self.port.isPrivate == true ? [rejectRule] : []) + (self.settings.usesProxyProtocol ? [header] : [])
     }
 
     /// The rules for the port's HTTP frontend.

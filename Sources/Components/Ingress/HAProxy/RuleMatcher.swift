@@ -125,7 +125,7 @@ struct RuleMatcher {
         let texts = maps.texts
         let state = "txn.patterns\(number)"
         self.maps["\(file)-patterned.map"] = texts.hosts
-        self.maps["\(file)-trials.map"] = texts.trials
+        self.maps["\(file)-trials.map"] = texts.probes
         self.maps["\(file)-patterns.map"] = texts.routes
         let scope = level == .exact ? "" : "concat(@,txn.scope),"
         let subject = scope + #"concat(\n,txn.path)"#

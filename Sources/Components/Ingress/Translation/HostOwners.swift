@@ -40,7 +40,7 @@ struct HostOwners {
         var shares = FairShares(of: Self.bytesMax, among: demands)
         for claim in former + requests.map(\.claim) {
             guard let own = pending.removeValue(forKey: claim),
-                own.contains(where: { self.objection(to: claim, through: $0.gateway) == nil }),
+                own.contains(where: { self.conflict(with: claim, through: $0.gateway) == nil }),
                 shares.take(Self.bytes(of: claim, for: own), for: claim.namespace)
             else { continue }
             self.claims.append(claim)
@@ -68,7 +68,7 @@ struct HostOwners {
     /// The reason why a namespace may not use a host, with the remedy; nil if it may.
     func problem(with claim: HostClaim, through gateway: ObjectKey? = nil, at field: String) -> FieldProblem? {
         guard claim.host != .any else { return nil }
-        if let (host, owner) = self.objection(to: claim, through: gateway) {
+        if let (host, owner) = self.conflict(with: claim, through: gateway) {
             let subject = "\"\(claim.host.text)\"" + (host == claim.host ? "" : " overlaps \"\(host.text)\", which")
             let text =
                 "\(subject) belongs to the namespace \(owner), which claimed it first; use another host, or ask "
@@ -84,7 +84,7 @@ struct HostOwners {
     }
 
     /// The host that stands in the way of a claim, and its owner.
-    private func objection(to claim: HostClaim, through gateway: ObjectKey?) -> (HostPattern, owner: String)? {
+    private func conflict(with claim: HostClaim, through gateway: ObjectKey?) -> (HostPattern, owner: String)? {
         var next = self.owners[claim.host] == nil ? self.ownedWildcard(over: claim.host) : claim.host
         var asked: String?
         while let host = next, let owner = self.owners[host] {

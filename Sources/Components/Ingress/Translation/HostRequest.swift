@@ -10,7 +10,7 @@ struct HostRequest {
 
         /// Names of namespaces, or `*` for all.
         private(set) var namespaces: Set<String> = []
-        /// The fault of an annotation that cannot be read, and that therefore shares nothing.
+        /// The problem of an annotation that cannot be read, and that therefore shares nothing.
         private(set) var problem: FieldProblem?
 
         init(_ metadata: MetaV1.ObjectMeta) {

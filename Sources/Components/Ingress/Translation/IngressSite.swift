@@ -66,19 +66,21 @@ struct IngressSite {
         let annotate = "`kubectl annotate --overwrite ingressclass \(name) \(IngressNames.addressAnnotation)=VALUE`"
         let remedy =
             "run \(annotate) with an IP address, with auto, or with shared for the address of the other classes"
-        func refusal(_ reason: String) -> FieldProblem {
+        func addressProblem(_ reason: String) -> FieldProblem {
             FieldProblem("IngressClassHasNoAddress", at: Self.field, "the class \(name) is not served: \(reason)")
         }
         guard let text = ingressClass.metadata.annotations[IngressNames.addressAnnotation] else {
-            throw refusal("it has no address, and might not be meant for the public; \(remedy)")
+            throw addressProblem("it has no address, and might not be meant for the public; \(remedy)")
         }
         let words = text == "auto" ? [] : text.parts(",").map(\.trimmed)
         let addresses = words.compactMap { IPAddress($0) }
         guard Set(addresses.map(\.family)).count == words.count, text == "auto" || !words.isEmpty else {
-            throw refusal("\"\(text.prefix(100))\" is not one address of each IP family; \(remedy)")
+            throw addressProblem("\"\(text.prefix(100))\" is not one address of each IP family; \(remedy)")
         }
         guard supply != .clusterIPs else {
-            throw refusal("its own address needs a --load-balancer-pool, or another controller of load balancers")
+            throw addressProblem(
+                "its own address needs a --load-balancer-pool, or another controller of load balancers"
+            )
         }
         return addresses.map(\.description)
     }

@@ -8,7 +8,7 @@ struct NodeFit {
     let others: [CoreV1.Pod]
 
     /// The reason to reject a pod; nil when it is admitted. Critical pods are admitted however few resources are left.
-    func refusal(of pod: CoreV1.Pod) -> PodEnd? {
+    func rejection(of pod: CoreV1.Pod) -> PodEnd? {
         if let name = pod.spec.os?.name, name != .linux {
             return .rejection("PodOSNotSupported", "Failed to admit pod as the OS field doesn't match node OS")
         }
@@ -18,17 +18,17 @@ struct NodeFit {
         let name = self.node.metadata.name
         let labels = self.node.metadata.labels
         if let requirement = NodeRequirement(pod.spec), !requirement.isMet(byNode: name, labels: labels) {
-            return Self.refusal("NodeAffinity", "node(s) didn't match Pod's node affinity/selector")
+            return Self.rejection("NodeAffinity", "node(s) didn't match Pod's node affinity/selector")
         }
         let taken = self.others.lazy.flatMap(Self.ports)
         if Self.ports(of: pod).contains(where: { port in taken.contains { $0.conflicts(with: port) } }) {
-            return Self.refusal("NodePorts", "node(s) didn't have free ports for the requested pod ports")
+            return Self.rejection("NodePorts", "node(s) didn't have free ports for the requested pod ports")
         }
         let isTolerated = self.node.spec.taints.allSatisfy { taint in
             taint.effect != .noExecute || pod.spec.tolerations.contains { $0.tolerates(taint) }
         }
         if !isTolerated, !StaticPod.isStatic(pod) {
-            return Self.refusal("TaintToleration", "node(s) had taints that the pod didn't tolerate")
+            return Self.rejection("TaintToleration", "node(s) had taints that the pod didn't tolerate")
         }
         return nil
     }
@@ -38,7 +38,7 @@ struct NodeFit {
         self.shortage(for: pod).map { .deferred(cause: $0.reason, message: $0.message) } ?? .granted
     }
 
-    private static func refusal(_ check: String, _ text: String) -> PodEnd {
+    private static func rejection(_ check: String, _ text: String) -> PodEnd {
         .rejection(check, "Predicate \(check) failed: \(text)")
     }
 

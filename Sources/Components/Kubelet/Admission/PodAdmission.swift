@@ -7,20 +7,20 @@ internal import Logging
 struct PodAdmission: Sendable {
     let context: KubeletContext
     let cluster: any PodCluster
-    let pressure: NodePressureBoard
-    let shutdown: ShutdownBoard
+    let pressure: NodePressureState
+    let shutdown: ShutdownState
     let sysctls: SysctlAllowList
     let resources: ResourceManager?
 
     /// Returns the reason to reject a pod; nil if it is admitted, is being deleted or has already terminated.
-    func refusal(of pod: CoreV1.Pod, beside others: [CoreV1.Pod]) async -> PodEnd? {
+    func rejection(of pod: CoreV1.Pod, beside others: [CoreV1.Pod]) async -> PodEnd? {
         if pod.metadata.deletionTimestamp != nil || pod.status.isOver { return nil }
-        let board = self.pressure.pressures
-        if let refusal = Self.refusal(of: pod, under: board) { return refusal }
+        let pressures = self.pressure.pressures
+        if let rejection = Self.rejection(of: pod, under: pressures) { return rejection }
         // Running pods are checked too, because the allow list may have changed when the kubelet restarted.
-        if let refusal = self.sysctls.refusal(of: pod) { return refusal }
+        if let rejection = self.sysctls.rejection(of: pod) { return rejection }
         guard pod.status.startTime == nil else { return nil }
-        if let refusal = Self.refusal(of: pod, by: self.context.node.features) { return refusal }
+        if let rejection = Self.rejection(of: pod, by: self.context.node.features) { return rejection }
         // The runtime is asked rather than the Node, whose status may be that of an earlier kubelet.
         if pod.spec.securityContext?.supplementalGroupsPolicy == .strict,
             (try? await self.context.cri.status())?.features.supplementalGroupsPolicy == false
@@ -30,12 +30,12 @@ struct PodAdmission: Sendable {
         }
         do {
             guard let node = try await self.node(for: pod) else { return nil }
-            let refusal = GuardedWork(pod: pod).run { NodeFit(node: node, others: others).refusal(of: pod) }
+            let rejection = GuardedWork(pod: pod).run { NodeFit(node: node, others: others).rejection(of: pod) }
             // The scheduler may have seen a new label before the kubelet.
-            guard refusal?.reason == "NodeAffinity", !StaticPod.isStatic(pod),
+            guard rejection?.reason == "NodeAffinity", !StaticPod.isStatic(pod),
                 let current = try? await self.cluster.currentNode(node.metadata.name)
-            else { return refusal }
-            return GuardedWork(pod: pod).run { NodeFit(node: current, others: others).refusal(of: pod) }
+            else { return rejection }
+            return GuardedWork(pod: pod).run { NodeFit(node: current, others: others).rejection(of: pod) }
         } catch {
             // The pod is admitted anyway, because it may be the static pod of the API server itself.
             self.context.logger.debug("failed to get Node", metadata: [LogKey.error: "\(error)"])
@@ -44,7 +44,7 @@ struct PodAdmission: Sendable {
     }
 
     /// Returns the reason to reject a pod that needs a feature that is switched off on this node.
-    static func refusal(of pod: CoreV1.Pod, by gates: FeatureGates) -> PodEnd? {
+    static func rejection(of pod: CoreV1.Pod, by gates: FeatureGates) -> PodEnd? {
         if pod.spec.hasPodLevelResources, !gates.has(.podLevelResources) {
             return .rejection("PodLevelResourcesNotSupported", "PodLevelResources feature gate is disabled")
         }
@@ -69,9 +69,9 @@ struct PodAdmission: Sendable {
     func decide(_ queue: inout ResizeQueue, among pods: [CoreV1.Pod]) async -> [ResizeQueue.Decision] {
         let node = try? await self.cluster.node(self.context.node.name)
         return queue.decide(among: pods) { pod, allocated, others in
-            if let obstacle = Self.obstacle(toResize: allocated.spec, to: pod.spec, self.context.configuration) {
-                self.context.counters.lifecycle.infeasibleResizes.add(to: [obstacle.label])
-                return .infeasible(message: obstacle.message)
+            if let blocker = Self.blocker(ofResizeFrom: allocated.spec, to: pod.spec, self.context.configuration) {
+                self.context.counters.lifecycle.infeasibleResizes.add(to: [blocker.label])
+                return .infeasible(message: blocker.message)
             }
             guard ResizeQueue.grows(from: allocated.spec, to: pod.spec) else { return .granted }
             guard let node else { return .deferred(cause: "InvalidNodeInfo", message: "Kubelet cannot get node info.") }
@@ -80,7 +80,11 @@ struct PodAdmission: Sendable {
     }
 
     /// Returns why this node can never grant a resize, with the label of that reason in metrics; nil if it may.
-    static func obstacle(toResize old: CoreV1.PodSpec, to new: CoreV1.PodSpec, _ configuration: Kubelet.Configuration)
+    static func blocker(
+        ofResizeFrom old: CoreV1.PodSpec,
+        to new: CoreV1.PodSpec,
+        _ configuration: Kubelet.Configuration
+    )
         -> (label: String, message: String)?
     {
         if old.resources != new.resources, !configuration.features.has(.inPlacePodLevelResourcesVerticalScaling) {
@@ -99,7 +103,7 @@ struct PodAdmission: Sendable {
     /// Returns the reason to reject a pod because of node pressure; nil if it is admitted. Under memory
     /// pressure alone, only BestEffort pods that do not tolerate it are rejected. Critical pods are admitted under any
     /// pressure.
-    static func refusal(of pod: CoreV1.Pod, under pressures: Set<NodePressure>) -> PodEnd? {
+    static func rejection(of pod: CoreV1.Pod, under pressures: Set<NodePressure>) -> PodEnd? {
         // A pod that has already started on this node was admitted earlier.
         guard pod.status.startTime == nil else { return nil }
         guard !pressures.isEmpty, !EvictionRanking.isCritical(pod) else { return nil }

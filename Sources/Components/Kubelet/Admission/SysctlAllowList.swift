@@ -52,7 +52,7 @@ struct SysctlAllowList: Sendable {
     }
 
     /// The reason to reject a pod; nil when it is admitted.
-    func refusal(of pod: CoreV1.Pod) -> PodEnd? {
+    func rejection(of pod: CoreV1.Pod) -> PodEnd? {
         for sysctl in pod.spec.securityContext?.sysctls ?? [] {
             guard let problem = self.problem(with: NamespacePin.Parameter.dotted(sysctl.name), in: pod.spec) else {
                 continue
@@ -79,7 +79,7 @@ extension Kubelet.Configuration {
     }
 
     /// Returns the reason why these cannot be `allowedUnsafeSysctls`; nil if they can.
-    package static func objection(toUnsafeSysctls patterns: [String]) -> String? {
+    package static func validate(unsafeSysctls patterns: [String]) -> String? {
         do {
             _ = try SysctlAllowList(unsafe: patterns)
             return nil

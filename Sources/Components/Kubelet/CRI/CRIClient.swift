@@ -49,9 +49,9 @@ struct CRIClient: Sendable {
     }
 
     /// Returns `id`, or throws if the runtime left it empty in its response.
-    private static func named(_ id: String, _ complaint: @autoclosure () -> String) throws(CRIError) -> String {
+    private static func named(_ id: String, _ message: @autoclosure () -> String) throws(CRIError) -> String {
         guard id.isEmpty else { return id }
-        throw CRIError(message: complaint())
+        throw CRIError(message: message())
     }
 
     /// The runtime's cgroup driver; nil when it is too old to report one.

@@ -4,7 +4,7 @@ internal import RPC
 struct CRIError: Error, Sendable, CustomStringConvertible {
     /// The gRPC status code; nil if there is none to show.
     var code: GRPCCode?
-    /// The runtime's error message, or a description of its fault.
+    /// The runtime's error message, or a description of its problem.
     var message: String
 
     init(_ error: any Error) {

@@ -16,7 +16,7 @@ struct CertificateRequester: Sendable {
     }
 
     /// The request was denied, or its signer failed it. Neither decision can be changed.
-    struct Refusal: Error, CustomStringConvertible {
+    struct Denial: Error, CustomStringConvertible {
         let description: String
     }
 
@@ -51,7 +51,7 @@ struct CertificateRequester: Sendable {
             for condition in current.status.conditions where [.denied, .failed].contains(condition.type) {
                 let words = condition.type == .denied ? "is denied" : "failed"
                 let details = "reason: \(condition.reason), message: \(condition.message)"
-                throw Refusal(description: "certificate signing request \(words), \(details)")
+                throw Denial(description: "certificate signing request \(words), \(details)")
             }
             if !current.status.certificate.isEmpty {
                 return String(decoding: current.status.certificate, as: UTF8.self)

@@ -27,7 +27,7 @@ struct CredentialBootstrap: Sendable {
     }
 
     /// Requests a certificate until one is issued, then writes a kubeconfig that uses it.
-    /// - Throws: `CertificateRequester.Refusal`, with the approver's explanation.
+    /// - Throws: `CertificateRequester.Denial`, with the approver's explanation.
     func run(writing path: String) async throws {
         // The key of a pending CSR is kept, so that the same CSR is reused after a restart.
         let keyPath = "\(self.store.directory)/\(self.store.name).key.tmp"
@@ -41,11 +41,11 @@ struct CredentialBootstrap: Sendable {
         let certificate: String
         do {
             certificate = try await self.certificate(for: key)
-        } catch let refusal as CertificateRequester.Refusal {
+        } catch let error as CertificateRequester.Denial {
             // The request is named after its key, so the next attempt needs another one.
             try Files.remove(keyPath)
             await self.requester.client.transport.shutdown()
-            throw refusal
+            throw error
         }
         let pair = KeyPair(certificatePEM: certificate, privateKeyPEM: key)
         try self.store.put(pair, now: self.requester.clock.now())
@@ -66,7 +66,7 @@ struct CredentialBootstrap: Sendable {
                     from: .client,
                     name: name
                 )
-            } catch  where !(error is CertificateRequester.Refusal) {
+            } catch  where !(error is CertificateRequester.Denial) {
                 try Task.checkCancellation()
                 self.logger.warning("TLS bootstrap failed", metadata: [LogKey.error: "\(error)"])
                 try await self.requester.clock.sleep(for: backoff.next())

@@ -102,7 +102,9 @@ final class ClaimManager: Sendable {
         } catch {
             throw OperationError("fetch ResourceClaim \(name): \(error)")
         }
-        if isGenerated, let fault = ResourceClaims.ownerFault(of: claim, for: pod) { throw OperationError(fault) }
+        if isGenerated, let mismatch = ResourceClaims.ownerMismatch(of: claim, for: pod) {
+            throw OperationError(mismatch)
+        }
         guard claim.isReserved(for: pod) else {
             let user = "\(pod.metadata.name) (\(pod.metadata.uid))"
             let used = "\(name) (\(claim.metadata.uid))"

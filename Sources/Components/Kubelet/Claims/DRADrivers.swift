@@ -9,7 +9,7 @@ internal import Transport
 
 /// The DRA drivers that have registered on this node. State: `Mutex`; children of `run` follow the drivers.
 final class DRADrivers: Sendable {
-    private typealias Arrival = (instance: DriverLedger.Instance, removed: WakeupSignal)
+    private typealias Arrival = (instance: DriverTable.Instance, removed: WakeupSignal)
 
     /// The versions of the gRPC service, the preferred one first.
     private static let versions = ["v1", "v1beta1"]
@@ -19,8 +19,8 @@ final class DRADrivers: Sendable {
 
     private let clock: any WallClock
     private let logger: Logger
-    private let ledger = Mutex(DriverLedger())
-    /// The health that pods' statuses show: the ledger's, as of the last turn of `run`.
+    private let table = Mutex(DriverTable())
+    /// The health that pods' statuses show: the table's, as of the last turn of `run`.
     private let shown = Mutex<[String: [String: CoreV1.ResourceHealth]]>([:])
     /// The signal that ends the following of each instance, by its socket.
     private let removals = Mutex<[String: WakeupSignal]>([:])
@@ -38,7 +38,7 @@ final class DRADrivers: Sendable {
                 let version = Self.versions.first(where: { info.supportedVersions.contains("\($0).DRAPlugin") })
             else { throw OperationError("a DRA plugin must have a name and support v1.DRAPlugin or v1beta1.DRAPlugin") }
             self.remove(info.name, socket: socket)
-            let instance = DriverLedger.Instance(driver: info.name, socket: socket, version: version)
+            let instance = DriverTable.Instance(driver: info.name, socket: socket, version: version)
             let removed = WakeupSignal()
             self.removals.withLock { $0[socket] = removed }
             self.update { $0.add(instance) }
@@ -53,8 +53,8 @@ final class DRADrivers: Sendable {
         self.removals.withLock { $0.removeValue(forKey: socket) }?.signal()
     }
 
-    private func update(_ body: (inout DriverLedger) -> Void) {
-        self.ledger.withLock { body(&$0) }
+    private func update(_ body: (inout DriverTable) -> Void) {
+        self.table.withLock { body(&$0) }
         self.wakeup.signal()
     }
 
@@ -72,15 +72,15 @@ final class DRADrivers: Sendable {
         var isSwept = false
         while !Task.isCancelled {
             let now = self.clock.steady()
-            let (health, departed) = self.ledger.withLock { ledger in
-                ledger.expireReports(now: now)
-                return (ledger.health, ledger.departed(by: now))
+            let (health, departed) = self.table.withLock { table in
+                table.expireReports(now: now)
+                return (table.health, table.departed(by: now))
             }
             if self.shown.withLock({ exchange(&$0, with: health) }) != health { healthChanged() }
             do {
                 for driver in isSwept ? departed : [""] {
                     try await deleteSlices(driver)
-                    self.ledger.withLock { $0.didDeleteSlices(of: driver) }
+                    self.table.withLock { $0.didDeleteSlices(of: driver) }
                     self.logger.succeeded(to: "delete ResourceSlices")
                 }
                 isSwept = true
@@ -89,8 +89,8 @@ final class DRADrivers: Sendable {
                 try? await self.clock.sleep(for: Self.retryInterval)
                 continue
             }
-            if let deadline = self.ledger.withLock({ $0.nextDeadline }) {
-                await self.wakeup.wait(atMost: min(deadline - now, DriverLedger.timeout), on: self.clock)
+            if let deadline = self.table.withLock({ $0.nextDeadline }) {
+                await self.wakeup.wait(atMost: min(deadline - now, DriverTable.timeout), on: self.clock)
             } else {
                 await self.wakeup.wait()
             }
@@ -110,13 +110,13 @@ final class DRADrivers: Sendable {
 
     /// Watches the health of a driver's devices until cancelled. A driver without that service refuses the call, which
     /// still shows that it runs.
-    private func follow(_ instance: DriverLedger.Instance) async {
+    private func follow(_ instance: DriverTable.Instance) async {
         while !Task.isCancelled {
             do {
                 try await self.with(instance) { client in
                     // A stream may stay silent, so a call without effect finds out whether the driver is back.
                     let method = instance.method(DRAPluginAPI.DRAPluginService.nodeUnprepareResources)
-                    if !self.ledger.withLock({ $0.isReachable(instance) }) {
+                    if !self.table.withLock({ $0.isReachable(instance) }) {
                         _ = try await client.call(
                             method,
                             DRAPluginAPI.NodeUnprepareResourcesRequest(),
@@ -142,14 +142,14 @@ final class DRADrivers: Sendable {
         }
     }
 
-    private func reached(_ instance: DriverLedger.Instance) {
-        self.ledger.withLock { $0.reached(instance) }
+    private func reached(_ instance: DriverTable.Instance) {
+        self.table.withLock { $0.reached(instance) }
         self.logger.succeeded(to: "reach DRA driver", instance.driver)
     }
 
     /// Returns the instance that takes a driver's calls, and throws if the driver has not registered.
-    @discardableResult func instance(of driver: String) throws -> DriverLedger.Instance {
-        guard let instance = self.ledger.withLock({ $0.instance(of: driver) }) else {
+    @discardableResult func instance(of driver: String) throws -> DriverTable.Instance {
+        guard let instance = self.table.withLock({ $0.instance(of: driver) }) else {
             throw OperationError("DRA driver \(driver) is not registered")
         }
         return instance
@@ -191,7 +191,7 @@ final class DRADrivers: Sendable {
         }
     }
 
-    private func with<Answer>(_ instance: DriverLedger.Instance, _ call: (GRPCClient) async throws -> Answer)
+    private func with<Answer>(_ instance: DriverTable.Instance, _ call: (GRPCClient) async throws -> Answer)
         async throws -> Answer
     {
         let http = try HTTPClient(endpoint: .unix(path: instance.socket), logger: self.logger)
@@ -199,7 +199,7 @@ final class DRADrivers: Sendable {
     }
 }
 
-extension DriverLedger.Instance {
+extension DriverTable.Instance {
     /// A method of the DRA service in this instance's version. All versions have the same messages.
     func method<Request, Response>(_ method: RPCMethod<Request, Response>) -> RPCMethod<Request, Response> {
         let service = "k8s.io.kubelet.pkg.apis.dra.\(self.version).DRAPlugin"

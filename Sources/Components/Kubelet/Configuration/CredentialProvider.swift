@@ -85,8 +85,8 @@ package struct CredentialProvider: Sendable {
             collectsErrors: true
         )
         guard outcome.status == 0 else {
-            let complaint = String(decoding: outcome.errors.prefix(500), as: UTF8.self).trimmed
-            throw ConfigurationError(description: "it ended with status \(outcome.status): \(complaint)")
+            let errorOutput = String(decoding: outcome.errors.prefix(500), as: UTF8.self).trimmed
+            throw ConfigurationError(description: "it ended with status \(outcome.status): \(errorOutput)")
         }
         let answer = ConfigurationField(try? JSONParser.parse(outcome.output))
         guard answer["kind"].text == "CredentialProviderResponse", answer["apiVersion"].text == self.apiVersion else {

@@ -134,7 +134,7 @@ enum SecurityProfiles {
 
     /// The reason a container violates `runAsNonRoot`; nil when it does not. `image` supplies the image's user, as
     /// known to the runtime.
-    static func rootObjection(
+    static func nonRootViolation(
         _ container: CoreV1.Container,
         in pod: CoreV1.Pod,
         image: CRI.Image?

@@ -5,16 +5,16 @@ internal import Linux
 /// The checkpoint file that records which container has which devices. It has Kubernetes' format, except for the
 /// checksum, which depends on Go's in-memory representation. Pure, apart from reading and writing.
 struct DeviceCheckpoint: Equatable {
-    var assignments: [DeviceLedger.Holder: [String: DeviceLedger.Assignment]] = [:]
+    var assignments: [DeviceTable.Holder: [String: DeviceTable.Assignment]] = [:]
     /// The resources that had plugins.
     var resources: Set<String> = []
 
     /// The checkpoint key for devices without NUMA affinity.
     private static let nowhere = "-1"
 
-    init(_ ledger: DeviceLedger) {
-        self.assignments = ledger.assignments
-        self.resources = Set(ledger.resources.keys)
+    init(_ table: DeviceTable) {
+        self.assignments = table.assignments
+        self.resources = Set(table.resources.keys)
     }
 
     /// Parses a checkpoint, skipping whatever is malformed.
@@ -27,8 +27,8 @@ struct DeviceCheckpoint: Equatable {
             let groups = entry["DeviceIDs"]?.object.map { $0.map(\.value) } ?? []
             let bytes = entry["AllocResp"]?.string.flatMap { Base64.decode($0).bytes }
             let response = bytes.flatMap { try? DevicePluginAPI.ContainerAllocateResponse(protobuf: $0) }
-            let holder = DeviceLedger.Holder(uid: uid, container: container)
-            self.assignments[holder, default: [:]][name] = DeviceLedger.Assignment(
+            let holder = DeviceTable.Holder(uid: uid, container: container)
+            self.assignments[holder, default: [:]][name] = DeviceTable.Assignment(
                 devices: Set(groups.flatMap { $0.array ?? [] }.compactMap(\.string)),
                 response: response
             )
@@ -36,14 +36,14 @@ struct DeviceCheckpoint: Equatable {
         self.resources = Set(data?["RegisteredDevices"]?.object?.keys ?? [])
     }
 
-    /// - Parameter ledger: supplies the NUMA nodes of the devices.
-    func json(_ ledger: DeviceLedger) -> JSONValue {
+    /// - Parameter table: supplies the NUMA nodes of the devices.
+    func json(_ table: DeviceTable) -> JSONValue {
         var entries: [JSONValue] = []
         let holders = self.assignments.keys.sorted { ($0.uid, $0.container) < ($1.uid, $1.container) }
         for holder in holders {
             for (name, assignment) in (self.assignments[holder] ?? [:]).sorted(by: { $0.key < $1.key }) {
                 let groups = Dictionary(grouping: assignment.devices.sorted()) { id in
-                    let nodes = ledger.resources[name]?.devices[id]?.nodes ?? NUMAMask()
+                    let nodes = table.resources[name]?.devices[id]?.nodes ?? NUMAMask()
                     return nodes.isEmpty ? Self.nowhere : "\(nodes.bits.trailingZeroBitCount)"
                 }.sorted { $0.key < $1.key }
                 entries.append(
@@ -59,7 +59,7 @@ struct DeviceCheckpoint: Equatable {
             }
         }
         let registered = self.resources.sorted().map { name in
-            let ids = ledger.resources[name]?.devices.filter { $0.value.isHealthy }.keys.sorted() ?? []
+            let ids = table.resources[name]?.devices.filter { $0.value.isHealthy }.keys.sorted() ?? []
             return (name, JSONValue.array(ids.map { .string($0) }))
         }
         return ["Data": ["PodDeviceEntries": .array(entries), "RegisteredDevices": .object(JSONObject(registered))]]

@@ -20,7 +20,7 @@ final class DeviceManager: Sendable {
     }
 
     private struct State {
-        var ledger = DeviceLedger()
+        var table = DeviceTable()
         var plugins: [String: Plugin] = [:]
     }
 
@@ -44,9 +44,9 @@ final class DeviceManager: Sendable {
         else { return }
         let checkpoint = DeviceCheckpoint(json: json)
         self.state.withLock { state in
-            state.ledger.assignments = checkpoint.assignments
+            state.table.assignments = checkpoint.assignments
             // The resources have no devices until their plugins register again.
-            for name in checkpoint.resources { state.ledger.resources[name] = DeviceLedger.Resource() }
+            for name in checkpoint.resources { state.table.resources[name] = DeviceTable.Resource() }
         }
     }
 
@@ -114,7 +114,7 @@ final class DeviceManager: Sendable {
     private func follow(_ plugin: Plugin, _ healthChanged: () -> Void) async {
         let name = plugin.resource
         let earlier = self.state.withLock { state in
-            state.ledger.connect(name, plugin.options)
+            state.table.connect(name, plugin.options)
             return state.plugins.updateValue(plugin, forKey: name)
         }
         await earlier?.client.shutdown()
@@ -122,7 +122,7 @@ final class DeviceManager: Sendable {
         do {
             let reader = plugin.client.devices()
             while let list = try await reader.next() {
-                self.state.withLock { $0.ledger.report(list.devices, of: name) }
+                self.state.withLock { $0.table.report(list.devices, of: name) }
                 healthChanged()
                 self.logger.succeeded(to: "watch device plugin", name)
                 await self.save()
@@ -133,7 +133,7 @@ final class DeviceManager: Sendable {
         let isLast = self.state.withLock { state in
             guard state.plugins[name]?.client.isSame(as: plugin.client) ?? false else { return false }
             state.plugins[name] = nil
-            state.ledger.disconnect(name)
+            state.table.disconnect(name)
             return true
         }
         healthChanged()
@@ -142,31 +142,31 @@ final class DeviceManager: Sendable {
     }
 
     /// The capacity and allocatable device count of each resource.
-    var amounts: [String: (capacity: Int, allocatable: Int)] { self.state.withLock { $0.ledger.amounts } }
+    var amounts: [String: (capacity: Int, allocatable: Int)] { self.state.withLock { $0.table.amounts } }
 
     /// The devices and their holders as they are now.
-    var ledger: DeviceLedger { self.state.withLock { $0.ledger } }
+    var table: DeviceTable { self.state.withLock { $0.table } }
 
     // MARK: Giving out
 
     /// Returns the topology hints for each of a container's device resources that has NUMA information.
     func hints(for pod: CoreV1.Pod, _ container: CoreV1.Container, nodes: [Int]) -> [[TopologyHint]] {
-        let holder = DeviceLedger.Holder(uid: pod.metadata.uid, container: container.name)
+        let holder = DeviceTable.Holder(uid: pod.metadata.uid, container: container.name)
         return self.state.withLock { state in
-            state.ledger.requests(of: container).compactMap { name, count in
-                state.ledger.hints(name, count, holder: holder, pod: pod, nodes: nodes)
+            state.table.requests(of: container).compactMap { name, count in
+                state.table.hints(name, count, holder: holder, pod: pod, nodes: nodes)
             }
         }
     }
 
     /// True if the container requests a device plugin resource.
     func concerns(_ container: CoreV1.Container) -> Bool {
-        self.state.withLock { !$0.ledger.requests(of: container).isEmpty }
+        self.state.withLock { !$0.table.requests(of: container).isEmpty }
     }
 
     /// Allocates the devices that a container requests. An existing allocation is kept.
     func allocate(to container: CoreV1.Container, of pod: CoreV1.Pod, from nodes: NUMAMask?) async throws {
-        for (name, count) in self.state.withLock({ $0.ledger.requests(of: container) }) {
+        for (name, count) in self.state.withLock({ $0.table.requests(of: container) }) {
             try await self.allocate(name, count, to: container.name, of: pod, from: nodes)
         }
     }
@@ -178,9 +178,9 @@ final class DeviceManager: Sendable {
         of pod: CoreV1.Pod,
         from nodes: NUMAMask?
     ) async throws {
-        let holder = DeviceLedger.Holder(uid: pod.metadata.uid, container: container)
+        let holder = DeviceTable.Holder(uid: pod.metadata.uid, container: container)
         let (first, plugin) = try self.state.withLock { state in
-            (try state.ledger.offer(name, count, to: holder, of: pod, from: nodes), state.plugins[name])
+            (try state.table.offer(name, count, to: holder, of: pod, from: nodes), state.plugins[name])
         }
         guard let first else { return }
         guard let plugin else { throw OperationError("endpoint not found in cache for a registered resource: \(name)") }
@@ -196,16 +196,16 @@ final class DeviceManager: Sendable {
         }
         // The offer is computed again, because another container may have taken some of the devices meanwhile.
         let devices = try self.state.withLock { state -> Set<String> in
-            guard let offer = try state.ledger.offer(name, count, to: holder, of: pod, from: nodes) else { return [] }
-            let chosen = DeviceLedger.choose(offer, preferred: preferred)
-            state.ledger.assignments[holder, default: [:]][name] = DeviceLedger.Assignment(devices: chosen)
+            guard let offer = try state.table.offer(name, count, to: holder, of: pod, from: nodes) else { return [] }
+            let chosen = DeviceTable.choose(offer, preferred: preferred)
+            state.table.assignments[holder, default: [:]][name] = DeviceTable.Assignment(devices: chosen)
             return chosen
         }
         do {
             let response = try await plugin.client.allocate(devices)
-            self.state.withLock { $0.ledger.assignments[holder]?[name]?.response = response }
+            self.state.withLock { $0.table.assignments[holder]?[name]?.response = response }
         } catch {
-            self.state.withLock { $0.ledger.assignments[holder]?[name] = nil }
+            self.state.withLock { $0.table.assignments[holder]?[name] = nil }
             throw error
         }
         await self.save()
@@ -214,12 +214,12 @@ final class DeviceManager: Sendable {
     /// The device settings for a container about to be created. Calls `PreStartContainer` on the plugins that ask for
     /// it.
     func prepare(_ container: CoreV1.Container, of pod: CoreV1.Pod) async throws -> DeviceAccess {
-        let holder = DeviceLedger.Holder(uid: pod.metadata.uid, container: container.name)
+        let holder = DeviceTable.Holder(uid: pod.metadata.uid, container: container.name)
         let container = pod.withoutClaimedResources(of: container)
         var access = DeviceAccess()
-        for (name, _) in self.state.withLock({ $0.ledger.requests(of: container) }) {
+        for (name, _) in self.state.withLock({ $0.table.requests(of: container) }) {
             let (assignment, plugin) = self.state.withLock { state in
-                (state.ledger.assignments[holder]?[name], state.plugins[name])
+                (state.table.assignments[holder]?[name], state.plugins[name])
             }
             guard let assignment, let response = assignment.response else {
                 throw OperationError("no devices of \(name) are allocated to container \(container.name)")
@@ -232,11 +232,11 @@ final class DeviceManager: Sendable {
 
     /// Frees a pod's devices. A pod without devices is not an error.
     func release(uid: String) async {
-        if self.state.withLock({ $0.ledger.release(uid: uid) }) { await self.save() }
+        if self.state.withLock({ $0.table.release(uid: uid) }) { await self.save() }
     }
 
     /// The pods that have devices.
-    var holders: Set<String> { self.state.withLock { Set($0.ledger.assignments.keys.map(\.uid)) } }
+    var holders: Set<String> { self.state.withLock { Set($0.table.assignments.keys.map(\.uid)) } }
 
     private func save() async {
         let path = "\(self.directory)/\(Self.checkpointName)"
@@ -244,7 +244,7 @@ final class DeviceManager: Sendable {
             try await FileThreads.run {
                 // The file is written under the lock, so that the newest state wins whichever task writes it.
                 try self.state.withLock { state in
-                    let json = DeviceCheckpoint(state.ledger).json(state.ledger)
+                    let json = DeviceCheckpoint(state.table).json(state.table)
                     try Files.replace(path, with: json.encoded, durable: false)
                 }
             }

@@ -12,7 +12,7 @@ internal import Synchronization
 struct EvictionManager: Sendable {
     let context: KubeletContext
     let cgroups: CgroupLayout
-    let pressure: NodePressureBoard
+    let pressure: NodePressureState
     let pods: PodManager
     let images: ImageCollector
     let recorder: EventRecorder?

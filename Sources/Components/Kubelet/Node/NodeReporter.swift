@@ -10,8 +10,8 @@ struct NodeReporter: Sendable {
     let client: KubernetesClient
     let informer: Informer<CoreV1.Node>
     let context: KubeletContext
-    let pressure: NodePressureBoard
-    let shutdown: ShutdownBoard
+    let pressure: NodePressureState
+    let shutdown: ShutdownState
     let statusWakeup: WakeupSignal
     let resources: ResourceManager?
     let machine: MachineFacts

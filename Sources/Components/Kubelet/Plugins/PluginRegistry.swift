@@ -110,7 +110,7 @@ struct PluginRegistry: Sendable {
         typealias Service = PluginRegistration.RegistrationService
         let info = try await rpc.call(Service.getInfo, PluginRegistration.InfoRequest(), timeout: Self.timeout)
         var answer = Answer.unwanted
-        var complaint: String?
+        var failure: String?
         if let handler = self.handlers.first(where: { $0.type == info.type }) {
             do {
                 let socket = info.endpoint.isEmpty ? path : info.endpoint
@@ -118,20 +118,20 @@ struct PluginRegistry: Sendable {
                 answer = .taken(type: info.type, name: info.name, socket: socket)
             } catch {
                 answer = .failed(retryAt: self.clock.steady() + Self.retryInterval)
-                complaint = "\(error)"
+                failure = "\(error)"
             }
         } else {
-            complaint = "no handler registered for plugin type: \(info.type) at socket \(path)"
+            failure = "no handler registered for plugin type: \(info.type) at socket \(path)"
         }
-        if let complaint {
+        if let failure {
             self.logger.warning(
                 "failed to register plugin",
-                metadata: [LogKey.path: "\(path)", LogKey.error: "\(complaint)"]
+                metadata: [LogKey.path: "\(path)", LogKey.error: "\(failure)"]
             )
         }
         let status = PluginRegistration.RegistrationStatus {
-            $0.pluginRegistered = complaint == nil
-            $0.error = complaint ?? ""
+            $0.pluginRegistered = failure == nil
+            $0.error = failure ?? ""
         }
         _ = try await rpc.call(Service.notifyRegistrationStatus, status, timeout: Self.timeout)
         return answer

@@ -38,29 +38,29 @@ struct PodResourcesServer: Sendable {
     private var active: [CoreV1.Pod] { self.pods().filter { !$0.status.isOver } }
 
     private var allocatable: PodResourcesAPI.AllocatableResourcesResponse {
-        let ledger = self.resources.devices.ledger
-        let healthy = ledger.resources.mapValues { resource in Set(resource.devices.filter(\.value.isHealthy).keys) }
+        let table = self.resources.devices.table
+        let healthy = table.resources.mapValues { resource in Set(resource.devices.filter(\.value.isHealthy).keys) }
         let cpus = self.resources.cpus.map { $0.topology.cpus.ids.subtracting($0.reserved.ids) } ?? []
         return PodResourcesAPI.AllocatableResourcesResponse {
-            $0.devices = self.devices(healthy, in: ledger)
+            $0.devices = self.devices(healthy, in: table)
             $0.cpuIds = cpus.sorted().map { Int64($0) }
         }
     }
 
     private func holdings(of pod: CoreV1.Pod) -> PodResourcesAPI.PodResources {
         let uid = pod.metadata.uid
-        let ledger = self.resources.devices.ledger
+        let table = self.resources.devices.table
         var result = PodResourcesAPI.PodResources {
             $0.namespace = pod.metadata.namespace
             $0.name = pod.metadata.name
         }
         for container in pod.spec.initContainers.filter(\.isSidecar) + pod.spec.containers {
-            let assigned = ledger.assignments[DeviceLedger.Holder(uid: uid, container: container.name)] ?? [:]
+            let assigned = table.assignments[DeviceTable.Holder(uid: uid, container: container.name)] ?? [:]
             let cpus = self.resources.cpus?.exclusiveCPUs(of: container.name, in: uid)?.ids ?? []
             let uses = Dictionary(grouping: ClaimUse.all(of: container, in: pod), by: \.claim)
             let holdings = PodResourcesAPI.ContainerResources {
                 $0.name = container.name
-                $0.devices = self.devices(assigned.mapValues(\.devices), in: ledger)
+                $0.devices = self.devices(assigned.mapValues(\.devices), in: table)
                 $0.cpuIds = cpus.sorted().map { Int64($0) }
                 $0.dynamicResources = uses.keys.sorted().map { self.claim($0, uses: uses[$0] ?? [], of: pod) }
             }
@@ -70,15 +70,14 @@ struct PodResourcesServer: Sendable {
     }
 
     /// One entry for each device, since each has NUMA nodes of its own.
-    private func devices(_ ids: [String: Set<String>], in ledger: DeviceLedger) -> [PodResourcesAPI.ContainerDevices] {
+    private func devices(_ ids: [String: Set<String>], in table: DeviceTable) -> [PodResourcesAPI.ContainerDevices] {
         ids.sorted { $0.key < $1.key }.flatMap { name, ids in
             ids.sorted().map { id in
                 var entry = PodResourcesAPI.ContainerDevices {
                     $0.resourceName = name
                     $0.deviceIds = [id]
                 }
-                for node in 0..<UInt64.bitWidth where ledger.resources[name]?.devices[id]?.nodes.contains(node) == true
-                {
+                for node in 0..<UInt64.bitWidth where table.resources[name]?.devices[id]?.nodes.contains(node) == true {
                     entry.topology.nodes.append(PodResourcesAPI.NUMANode { $0.id = Int64(node) })
                 }
                 return entry

@@ -47,13 +47,13 @@ final class PodManager: Sendable {
                 switch request {
                 case .pod(let runner):
                     let others = present.map { resizes.allocated($0.pod) }
-                    let refusal = await self.admission.refusal(of: runner.pod, beside: others)
-                    if refusal == nil { present.append(runner) }
+                    let rejection = await self.admission.rejection(of: runner.pod, beside: others)
+                    if rejection == nil { present.append(runner) }
                     // A rejection would leave a dead pod behind, and its controller would only send the next one.
                     if self.admission.shutdown.holdsNewPods { runner.send(.suspended(grace: nil)) }
                     group.addTask {
                         await Loop.run("pod \(runner.name)", timeout: LoopTable.longTimeout, isLasting: false) {
-                            await runner.run(refusal: refusal)
+                            await runner.run(rejection: rejection)
                         }
                         await self.deleteIfSkipped(uid: runner.uid)
                         if !Task.isCancelled { self.forget(runner) }

@@ -151,8 +151,8 @@ extension PodOperation {
         let pod = self.pod
         guard SecurityProfiles.forbidsRoot(container, in: pod) else { return }
         let image = try await self.cri.imageStatus(reference)
-        if let objection = SecurityProfiles.rootObjection(container, in: pod, image: image) {
-            throw StartFailure(.config, objection)
+        if let violation = SecurityProfiles.nonRootViolation(container, in: pod, image: image) {
+            throw StartFailure(.config, violation)
         }
         // Linux counts threads, inotify instances and more for each user. A user namespace gives a pod other users.
         guard pod.spec.hostUsers != false, let user = SecurityProfiles.user(of: container, in: pod) ?? image?.uid.value,

@@ -9,7 +9,7 @@ extension PodOperation {
     /// One way to log in to a registry.
     private struct Credential {
         var auth: CRI.AuthConfig?
-        var proofs = [PullLedger.anonymous]
+        var proofs = [PullHistory.anonymous]
     }
 
     /// Returns the container's image; nil if the node lacks it, or if the pod must first show that it can pull it.
@@ -81,11 +81,11 @@ extension PodOperation {
         _ pull: () async throws -> String
     ) async throws -> PulledImage {
         let records = self.tools.pulls
-        var intent: PullLedger.Intent?
+        var intent: PullHistory.Intent?
         var isOutcomeKnown = true
         defer { if let intent { records?.end(intent, isOutcomeKnown: isOutcomeKnown) } }
         if let records, credential.auth != nil {
-            let begun = PullLedger.Intent(name: container.image, among: try await self.cri.listImages())
+            let begun = PullHistory.Intent(name: container.image, among: try await self.cri.listImages())
             intent = begun
             try await records.begin(begun)
         }

@@ -128,7 +128,7 @@ struct PodOperation: Sendable {
         }
     }
 
-    /// Most faults of a user namespace show only when the pod's first container starts.
+    /// Most problems of a user namespace show only when the pod's first container starts.
     private func countFailedUserNamespace(_ result: PodInput?) {
         guard self.pod.spec.hostUsers == false, case .containerStarted(_, _, .some) = result else { return }
         guard self.snapshot.observation.containers.isEmpty else { return }

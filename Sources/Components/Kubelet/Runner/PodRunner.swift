@@ -75,10 +75,10 @@ final class PodRunner: Sendable {
 
     /// Runs until the pod is fully removed or the task is cancelled; cancellation leaves its containers running. A
     /// refused pod fails before anything of it is started.
-    func run(refusal: PodEnd?) async {
+    func run(rejection: PodEnd?) async {
         var work = GuardedWork(pod: self.first)
         var machine = work.run { PodMachine(pod: self.first, node: self.context.node, now: self.context.clock.now()) }
-        if let refusal { self.send(.ended(refusal)) } else { await self.admit(machine.pod) }
+        if let rejection { self.send(.ended(rejection)) } else { await self.admit(machine.pod) }
         var failures = PodFailureLog(pod: self.name, logger: self.context.logger)
         defer { failures.close() }
         // A pod that ran before the kubelet did is not started by it.
@@ -120,7 +120,7 @@ final class PodRunner: Sendable {
     private func admit(_ pod: CoreV1.Pod) async {
         let isGoing = pod.metadata.deletionTimestamp != nil || pod.status.isOver
         guard !isGoing else { return }
-        if let refusal = await self.tools.resources?.admit(pod) { return self.send(.ended(refusal)) }
+        if let rejection = await self.tools.resources?.admit(pod) { return self.send(.ended(rejection)) }
         await self.tools.cgroups?.admit(pod)
     }
 
@@ -198,10 +198,10 @@ final class PodRunner: Sendable {
 
     private func statusWithDeviceHealth(_ machine: PodMachine) -> CoreV1.PodStatus {
         let pod = machine.pod
-        let devices = self.tools.resources?.devices.ledger
+        let devices = self.tools.resources?.devices.table
         if pod.usesClaims || devices?.assignments.isEmpty == false {
             for container in pod.spec.containers {
-                var health = devices?.health(of: DeviceLedger.Holder(uid: self.uid, container: container.name)) ?? []
+                var health = devices?.health(of: DeviceTable.Holder(uid: self.uid, container: container.name)) ?? []
                 health += self.tools.claims?.health(of: container, in: pod) ?? []
                 if !health.isEmpty { self.deviceHealth.withLock { [health] in $0[container.name] = health } }
             }

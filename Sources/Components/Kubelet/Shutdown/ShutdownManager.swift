@@ -9,7 +9,7 @@ internal import Systemd
 struct ShutdownManager: Sendable {
     let context: KubeletContext
     let cluster: any PodCluster
-    let shutdown: ShutdownBoard
+    let shutdown: ShutdownState
     let statusWakeup: WakeupSignal
     let pods: PodManager
     let source: any ShutdownSource

@@ -117,19 +117,19 @@ struct PodConditions {
         }
         let gates = self.pod.spec.readinessGates.map(\.conditionType)
         let conditions = Dictionary(self.previous.map { ($0.type, $0) }) { first, _ in first }
-        let complaints = gates.compactMap { gate -> String? in
+        let messages = gates.compactMap { gate -> String? in
             guard let condition = conditions[gate] else {
                 return "corresponding condition of pod readiness gate \"\(gate)\" does not exist."
             }
             return condition.status == .true
                 ? nil : "the status of pod readiness gate \"\(gate)\" is not \"True\", but \(condition.status)"
         }
-        guard complaints.isEmpty else {
+        guard messages.isEmpty else {
             return self.condition(
                 .ready,
                 isTrue: false,
                 reason: "ReadinessGatesNotReady",
-                message: complaints.joined(separator: ", ")
+                message: messages.joined(separator: ", ")
             )
         }
         return self.condition(.ready, isTrue: true)

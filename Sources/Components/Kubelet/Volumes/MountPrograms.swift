@@ -56,7 +56,7 @@ struct MountPrograms: Sendable {
             }
             if outcome != nil { return }
         } catch let error as ProgramError {
-            throw failure("exit status \(error.status)", output: error.complaint)
+            throw failure("exit status \(error.status)", output: error.errorOutput)
         }
         throw failure(self.isWanted() ? "no result after \(Self.mountSecondsMax)s" : "the pod has ended", output: "")
     }
@@ -114,7 +114,7 @@ struct MountPrograms: Sendable {
                 "-p", "-s", "TYPE", "-s", "PTTYPE", "-o", "export", device,
             ])
             return !report.split(separator: "\n").contains { $0.hasPrefix("TYPE=") || $0.hasPrefix("PTTYPE=") }
-        } catch let error as ProgramError where error.status == Self.nothingFound && error.complaint.isEmpty {
+        } catch let error as ProgramError where error.status == Self.nothingFound && error.errorOutput.isEmpty {
             return true
         } catch {
             throw OperationError("failed to get disk format of disk \(device): \(error)")

@@ -111,8 +111,8 @@ struct PayloadBuilder {
             throw OperationError("configmap \"\(name)\" not found")
         }
         let data = configMap.data.mapValues { Array($0.utf8) }.merging(configMap.binaryData) { text, _ in text }
-        let complaint = "configmap references non-existent config key"
-        try Self.add(data, items: items, mode: mode, optional: optional, ifMissing: complaint, to: &payload)
+        let errorText = "configmap references non-existent config key"
+        try Self.add(data, items: items, mode: mode, optional: optional, ifMissing: errorText, to: &payload)
     }
 
     private func addSecret(
@@ -126,8 +126,8 @@ struct PayloadBuilder {
             if optional == true { return }
             throw OperationError("secret \"\(name)\" not found")
         }
-        let complaint = "references non-existent secret key"
-        try Self.add(secret.data, items: items, mode: mode, optional: optional, ifMissing: complaint, to: &payload)
+        let errorText = "references non-existent secret key"
+        try Self.add(secret.data, items: items, mode: mode, optional: optional, ifMissing: errorText, to: &payload)
     }
 
     /// Adds a file for each key that `items` names, or for every key if `items` is empty.
@@ -136,7 +136,7 @@ struct PayloadBuilder {
         items: [CoreV1.KeyToPath],
         mode: Int32,
         optional: Bool?,
-        ifMissing complaint: String,
+        ifMissing errorText: String,
         to payload: inout VolumePayload
     ) throws(OperationError) {
         if items.isEmpty {
@@ -145,7 +145,7 @@ struct PayloadBuilder {
         for item in items {
             guard let bytes = data[item.key] else {
                 if optional == true { continue }
-                throw OperationError("\(complaint): \(item.key)")
+                throw OperationError("\(errorText): \(item.key)")
             }
             try Self.add(bytes, at: item.path, item.mode ?? mode, to: &payload)
         }

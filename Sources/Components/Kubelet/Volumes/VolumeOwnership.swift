@@ -31,9 +31,9 @@ struct VolumeOwnership: Sendable {
         let status = try root.status()
         if isInUse { return status.st_gid == self.group ? .done : .inUse(wanted: self.group, found: status.st_gid) }
         guard self.isDue(forRoot: status) else { return .done }
-        var refusal: SyscallError?
-        try self.walk(root, depth: 0, refusal: &refusal)
-        return refusal.map(Outcome.refused) ?? .done
+        var firstError: SyscallError?
+        try self.walk(root, depth: 0, firstError: &firstError)
+        return firstError.map(Outcome.refused) ?? .done
     }
 
     /// The flags that open a file without following a symlink, because pods may change the volume during the walk.
@@ -46,7 +46,7 @@ struct VolumeOwnership: Sendable {
     private static let depthMax = 512
 
     /// Changes a directory after its content, so that a correct root means that the whole volume is correct.
-    private func walk(_ place: Descriptor, depth: Int, refusal: inout SyscallError?) throws(SyscallError) {
+    private func walk(_ place: Descriptor, depth: Int, firstError: inout SyscallError?) throws(SyscallError) {
         let status = try place.status()
         let kind = status.st_mode & S_IFMT
         for name in kind == S_IFDIR ? try FileName.all(in: place) : [] {
@@ -55,7 +55,7 @@ struct VolumeOwnership: Sendable {
                 throw SyscallError(call: "apply fsGroup to", object: object, errno: ENAMETOOLONG)
             }
             do {
-                try self.walk(Descriptor(in: place, name: name, Self.flags), depth: depth + 1, refusal: &refusal)
+                try self.walk(Descriptor(in: place, name: name, Self.flags), depth: depth + 1, firstError: &firstError)
             } catch {
                 // Another pod may have deleted it meanwhile.
                 guard error.errno == ENOENT else { throw error }
@@ -64,11 +64,11 @@ struct VolumeOwnership: Sendable {
         let path = place.procPath
         if fchownat(place.number, "", status.st_uid, self.group, Self.emptyPath) != 0 {
             let errno = Glibc.errno
-            refusal = refusal ?? SyscallError(call: "fchownat", object: place.path ?? "", errno: errno)
+            firstError = firstError ?? SyscallError(call: "fchownat", object: place.path ?? "", errno: errno)
         }
         if kind != S_IFLNK, chmod(path, Self.mode(status.st_mode)) != 0 {
             let errno = Glibc.errno
-            refusal = refusal ?? SyscallError(call: "chmod", object: place.path ?? "", errno: errno)
+            firstError = firstError ?? SyscallError(call: "chmod", object: place.path ?? "", errno: errno)
         }
     }
 

@@ -50,7 +50,7 @@ struct FilterTable: Hashable, Sendable {
     /// A chain in which packets that no rule has decided on are refused.
     struct Place: Hashable, Sendable {
         var chain: String
-        /// The indices at which Martlet's rule follows all specific denials, and precedes the refusal and its logging.
+        /// The indices where Martlet's rule follows all specific denials, and precedes the rejection and its logging.
         var indices: ClosedRange<Int>
     }
 

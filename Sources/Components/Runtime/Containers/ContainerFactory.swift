@@ -159,16 +159,22 @@ struct ContainerFactory: Sendable {
             try JSONFile.write(specification, to: bundle + "/config.json", durable: false)
             return try ContainerIO(context: self.context).makeStreams(record)
         }
-        let refusal = try await self.tasks.create(id, in: sandbox, ociRuntime: ociRuntime, root: root, streams: streams)
-        if refusal.isEmpty, Crun.matches(ociRuntime), !config.linux.securityContext.privileged {
+        let rejection = try await self.tasks.create(
+            id,
+            in: sandbox,
+            ociRuntime: ociRuntime,
+            root: root,
+            streams: streams
+        )
+        if rejection.isEmpty, Crun.matches(ociRuntime), !config.linux.securityContext.privileged {
             try await BlockingWork.run { try HostConsole.deny(to: record.cgroup, in: self.context.host.cgroups) }
         }
-        if let filter, compiled == nil, refusal.isEmpty {
+        if let filter, compiled == nil, rejection.isEmpty {
             self.filters.learn(filter, from: self.context.paths.ociState(of: id))
         }
         try self.records.containers.update(id) {
             $0.state = .created
-            $0.message = refusal
+            $0.message = rejection
         }
     }
 

@@ -7,7 +7,7 @@ internal import Synchronization
 
 /// Watches for the exits of containers and of shims, records them and publishes their events.
 ///
-/// State: `ExitBoard` and an atomic flag.
+/// State: `ExitWaiters` and an atomic flag.
 final class ExitMonitor: Sendable {
     private let context: RuntimeContext
     private let records: RecordStore
@@ -15,7 +15,7 @@ final class ExitMonitor: Sendable {
     private let operations: KeyedLock
     private let events: EventHub
     private let tasks: ContainerTasks
-    private let exits = ExitBoard()
+    private let exits = ExitWaiters()
     private let isRetired = Atomic(false)
 
     init(

@@ -16,7 +16,7 @@ extension ImageStore {
         let atWork = try self.beginIngest()
         defer { withExtendedLifetime(atWork) {} }
         // A kubelet lets any pod use an image that it has not pulled itself, even one that needs a pull Secret.
-        let images = try ImageRecordFiles(paths: model).survey().index.records.filter { $0.sharedNames != nil }
+        let images = try ImageRecordFiles(paths: model).scan().index.records.filter { $0.sharedNames != nil }
         for directory in [self.paths.spares, self.paths.records] {
             try Files.makeDirectories(directory)
             for image in images {
@@ -52,7 +52,7 @@ extension ImageStore {
     /// - Parameter stores: the directories of all those stores.
     package func pruneCache(of stores: [String]) throws {
         let paths = stores.map(ImagePaths.init)
-        let images = try paths.flatMap { try ImageRecordFiles(paths: $0).survey().index.images }
+        let images = try paths.flatMap { try ImageRecordFiles(paths: $0).scan().index.images }
         let layers = try paths.flatMap { try Self.containers(beside: $0) }.flatMap(\.layers)
         let needed = Set(images.map(\.id))
         try self.change { index in

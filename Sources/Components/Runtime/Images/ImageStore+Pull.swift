@@ -199,14 +199,14 @@ extension ImageStore {
 
     private func storeManifest(_ bytes: [UInt8]) async throws -> ImageDigest {
         // The write is serialized, because concurrent pulls would write the same file.
-        try await self.inTurn(ImageDigest(of: bytes).description) {
+        try await self.withLock(ImageDigest(of: bytes).description) {
             try await BlockingWork.run { try self.content.store(bytes) }
         }
     }
 
     /// Runs `body` while holding the lock for `key`, unless the caller was cancelled meanwhile. It checks first whether
     /// its work is still needed, so that work that many pulls want at once is done only once.
-    private func inTurn<Result>(_ key: String, _ body: () async throws -> Result) async throws -> Result {
+    private func withLock<Result>(_ key: String, _ body: () async throws -> Result) async throws -> Result {
         try await self.turns.with(key) {
             try Task.checkCancellation()
             return try await body()
@@ -228,7 +228,7 @@ extension ImageStore {
         _ sources: Sources
     ) async throws {
         guard let (descriptor, layer) = layers.last else { return }
-        try await self.inTurn(layer.name) {
+        try await self.withLock(layer.name) {
             let isThere = self.layers.contains(layer)
             let unpacked = try await self.fetch(descriptor, unpacking: isThere ? nil : layer, sources)
             guard !isThere else { return }
@@ -252,7 +252,7 @@ extension ImageStore {
         unpacking layer: LayerStore.Layer? = nil,
         _ sources: Sources
     ) async throws -> LayerStore.Unpacked? {
-        try await self.inTurn(descriptor.digest.description) {
+        try await self.withLock(descriptor.digest.description) {
             // Another pull may have fetched it meanwhile.
             guard !self.content.contains(descriptor.digest) else { return nil }
             let file = try ArrivingFile(path: "\(self.paths.ingest)/blob-\(RandomID.make())")

@@ -123,7 +123,7 @@ package final class ImageStore: Sendable {
             if let known, let identity, known == identity { return loaded.index }
             // On a disk that is too full for a stamp, every lookup reads the records.
             let stamp = try? Descriptor(path: self.paths.stamp, [.readOnly, .create])
-            loaded = LoadedIndex(index: try self.records.survey().index, stamp: stamp)
+            loaded = LoadedIndex(index: try self.records.scan().index, stamp: stamp)
             return loaded.index
         }
     }

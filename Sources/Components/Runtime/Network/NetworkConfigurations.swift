@@ -44,23 +44,23 @@ package struct NetworkConfigurations: Sendable {
     /// The first list or single configuration by file name; files that are not valid are passed over, as libcni's users
     /// do.
     func current() throws -> NetworkList {
-        var complaint: String?
+        var problem: String?
         for name in self.names {
             do {
                 guard let list = try self.list(name) else {
-                    complaint = "\(name) has no name or no plugins"
+                    problem = "\(name) has no name or no plugins"
                     continue
                 }
                 if !self.ignoredPlugins.contains(list.plugins.first?["type"]?.string ?? "") { return list }
             } catch let error as SyscallError where error.isNotFound {
                 continue
             } catch {
-                complaint = "\(name) is not JSON"
+                problem = "\(name) is not JSON"
             }
         }
         throw RuntimeError(
             .failedPrecondition,
-            "no CNI configuration in \(self.directory)" + (complaint.map { " (\($0))" } ?? "")
+            "no CNI configuration in \(self.directory)" + (problem.map { " (\($0))" } ?? "")
         )
     }
 

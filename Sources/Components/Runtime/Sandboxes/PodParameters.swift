@@ -26,8 +26,8 @@ enum PodParameters {
         }
         for (name, value) in config.linux.sysctls.sorted(by: { $0.key < $1.key }) {
             let plain = NamespacePin.Parameter.dotted(name)
-            if let complaint = Self.complaint(plain, options) {
-                throw RuntimeError(.invalidArgument, "sysctl \(name) \(complaint)")
+            if let problem = Self.problem(plain, options) {
+                throw RuntimeError(.invalidArgument, "sysctl \(name) \(problem)")
             }
             values[plain] = value
         }
@@ -35,7 +35,7 @@ enum PodParameters {
     }
 
     /// The reason why a sysctl is not allowed; nil if it is.
-    private static func complaint(_ name: String, _ options: CRI.NamespaceOption) -> String? {
+    private static func problem(_ name: String, _ options: CRI.NamespaceOption) -> String? {
         // Slashes stand for dots within a component, so two would become `..` in the file system.
         let parts = name.split(separator: ".", omittingEmptySubsequences: false)
         guard !parts.contains(where: { $0.allSatisfy { $0 == "/" } }) else { return "is not a valid name" }

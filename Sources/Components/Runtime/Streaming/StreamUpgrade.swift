@@ -3,7 +3,7 @@ internal import Transport
 
 /// The HTTP upgrade handshake of a streaming request.
 enum StreamUpgrade {
-    typealias Refusal = WebSocketUpgrade.Refusal
+    typealias HandshakeError = WebSocketUpgrade.HandshakeError
 
     static let portForwardProtocol = "portforward.k8s.io"
     /// SPDY inside of WebSocket messages (KEP-4006).
@@ -28,21 +28,21 @@ enum StreamUpgrade {
     }
 
     /// Checks the ports of a port-forward over a channel protocol, which cannot name any later.
-    static func check(ports: [Int32]) throws(Refusal) {
-        if ports.isEmpty { throw Refusal(status: 400, message: "query parameter \"port\" is required") }
+    static func check(ports: [Int32]) throws(HandshakeError) {
+        if ports.isEmpty { throw HandshakeError(status: 400, message: "query parameter \"port\" is required") }
         if let port = ports.first(where: { !(1...65_535).contains($0) }) {
-            throw Refusal(status: 400, message: "port \"\(port)\" must be \(port < 1 ? "> 0" : "< 65536")")
+            throw HandshakeError(status: 400, message: "port \"\(port)\" must be \(port < 1 ? "> 0" : "< 65536")")
         }
     }
 
     /// The first subprotocol that is offered and served; clients that offer none get "".
-    static func choose(_ headers: HTTPHeaders, from served: [String]) throws(Refusal) -> String {
+    static func choose(_ headers: HTTPHeaders, from served: [String]) throws(HandshakeError) -> String {
         let offered = headers.items("x-stream-protocol-version")
         if offered.isEmpty { return "" }
         if let chosen = offered.first(where: served.contains) { return chosen }
         var headers: HTTPHeaders = [:]
         for name in served { headers.append("x-accepted-stream-protocol-versions", name) }
-        throw Refusal(
+        throw HandshakeError(
             status: 403,
             message: "unable to negotiate protocol: client supports [\(offered.joined(separator: " "))], "
                 + "server accepts [\(served.joined(separator: " "))]",

@@ -11,15 +11,15 @@ struct StreamingHandler: HTTPHandler {
         let path = request.head.path.prefix { $0 != "?" }.split(separator: "/").map(String.init)
         do {
             guard path.count == 2, let ticket = self.tickets.take(path[1]), ticket.name == path[0] else {
-                throw StreamUpgrade.Refusal(status: 404, message: "404 page not found")
+                throw StreamUpgrade.HandshakeError(status: 404, message: "404 page not found")
             }
             request.connection?.didAuthenticate()
             try await response.eventLoop.host { try await self.serve(ticket, request: request, response: response) }
-        } catch let refusal as StreamUpgrade.Refusal {
-            var headers = refusal.headers
+        } catch let error as StreamUpgrade.HandshakeError {
+            var headers = error.headers
             headers.set("content-type", "text/plain; charset=utf-8")
-            let body = ByteBuffer(string: refusal.message + "\n")
-            try? await response.respond(status: refusal.status, headers: headers, body: body)
+            let body = ByteBuffer(string: error.message + "\n")
+            try? await response.respond(status: error.status, headers: headers, body: body)
         } catch {
             response.reset()
         }
@@ -34,7 +34,7 @@ struct StreamingHandler: HTTPHandler {
         let connection = IdleWatch(ServerTunnel(request, response))
         if WebSocketUpgrade.isAsked(headers) {
             guard request.head.method == "GET" else {
-                throw StreamUpgrade.Refusal(status: 405, message: "a WebSocket is opened with GET")
+                throw StreamUpgrade.HandshakeError(status: 405, message: "a WebSocket is opened with GET")
             }
             let offered = WebSocketUpgrade.offered(headers)
             let session = try self.webSocketSession(ticket, offered)
@@ -53,7 +53,7 @@ struct StreamingHandler: HTTPHandler {
             let spdy = SPDYConnection(connection, role: .server)
             await connection.run { await self.run(ticket, chosen: chosen, spdy: spdy) }
         } else {
-            throw StreamUpgrade.Refusal(status: 400, message: "Upgrade request required")
+            throw StreamUpgrade.HandshakeError(status: 400, message: "Upgrade request required")
         }
     }
 
@@ -61,7 +61,7 @@ struct StreamingHandler: HTTPHandler {
     private func webSocketSession(
         _ ticket: StreamTicket,
         _ offered: [String]
-    ) throws(StreamUpgrade.Refusal) -> any WebSocketSession {
+    ) throws(StreamUpgrade.HandshakeError) -> any WebSocketSession {
         switch ticket {
         case .portForward(let request):
             if offered.contains(StreamUpgrade.tunnelledPortForward) {
@@ -79,7 +79,7 @@ struct StreamingHandler: HTTPHandler {
                 command: self.command(ticket)
             )
         }
-        throw StreamUpgrade.Refusal(
+        throw StreamUpgrade.HandshakeError(
             status: 403,
             message: "none of the offered subprotocols is served: \(offered.joined(separator: ", "))"
         )

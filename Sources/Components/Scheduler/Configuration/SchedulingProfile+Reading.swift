@@ -2,7 +2,6 @@ internal import KubernetesAPI
 internal import Wire
 
 extension SchedulingProfile {
-    private typealias Fault = ConfigurationError
     /// Plugins with their weights; 0 means the plugin's default weight, or that it has none.
     private typealias PluginList = [(plugin: SchedulerPlugin, weight: Int)]
 
@@ -30,7 +29,7 @@ extension SchedulingProfile {
 
     /// Reads `plugins`. Filters and scores prepare themselves, so `preFilter`, `preScore` and the like follow from
     /// them.
-    private mutating func readPlugins(_ field: ConfigurationField) throws(Fault) {
+    private mutating func readPlugins(_ field: ConfigurationField) throws(ConfigurationError) {
         try field.allow(Self.extensionPoints)
         let defaults = SchedulerPlugin.allCases.map { ($0, $0.score?.weight ?? 0) }
         let all = try Self.list(field["multiPoint"], over: defaults)
@@ -50,7 +49,9 @@ extension SchedulingProfile {
     }
 
     /// The plugins of an extension point: those it enables, then the inherited ones that it does not disable.
-    private static func list(_ field: ConfigurationField, over inherited: PluginList) throws(Fault) -> PluginList {
+    private static func list(_ field: ConfigurationField, over inherited: PluginList) throws(ConfigurationError)
+        -> PluginList
+    {
         try field.allow(["enabled", "disabled"])
         var list = inherited
         for entry in try field["disabled"].elements() {
@@ -70,7 +71,7 @@ extension SchedulingProfile {
         return list
     }
 
-    private static func plugin(_ field: ConfigurationField) throws(Fault) -> SchedulerPlugin {
+    private static func plugin(_ field: ConfigurationField) throws(ConfigurationError) -> SchedulerPlugin {
         guard let plugin = SchedulerPlugin(rawValue: try field.name()) else {
             let known = SchedulerPlugin.allCases.map(\.rawValue).joined(separator: ", ")
             throw field.invalid("no such plugin; there are \(known)")
@@ -80,8 +81,10 @@ extension SchedulingProfile {
 
     // MARK: Arguments
 
-    private mutating func readArguments(_ field: ConfigurationField, of plugin: SchedulerPlugin) throws(Fault) {
-        func allow(_ names: String...) throws(Fault) { try field.allow(["apiVersion", "kind"] + names) }
+    private mutating func readArguments(_ field: ConfigurationField, of plugin: SchedulerPlugin)
+        throws(ConfigurationError)
+    {
+        func allow(_ names: String...) throws(ConfigurationError) { try field.allow(["apiVersion", "kind"] + names) }
         switch plugin {
         case .nodeAffinity:
             try allow("addedAffinity")
@@ -122,7 +125,7 @@ extension SchedulingProfile {
         }
     }
 
-    private mutating func readStrategy(_ field: ConfigurationField) throws(Fault) {
+    private mutating func readStrategy(_ field: ConfigurationField) throws(ConfigurationError) {
         try field.allow(["type", "resources", "requestedToCapacityRatio"])
         self.fitResources = try Self.resources(field["resources"]) ?? self.fitResources
         switch try field["type"].string() ?? "LeastAllocated" {
@@ -135,7 +138,7 @@ extension SchedulingProfile {
     }
 
     /// Reads a `shape`, and returns the linearly interpolated score for each utilization from 0 to 100.
-    private static func shape(_ field: ConfigurationField) throws(Fault) -> [Int] {
+    private static func shape(_ field: ConfigurationField) throws(ConfigurationError) -> [Int] {
         var points: [(utilization: Int, score: Int)] = []
         for point in try field.elements() {
             try point.allow(["utilization", "score"])
@@ -156,15 +159,17 @@ extension SchedulingProfile {
         }
     }
 
-    private static func resources(_ field: ConfigurationField) throws(Fault) -> [(name: String, weight: Int)]? {
-        let resources = try field.elements().map { entry throws(Fault) in
+    private static func resources(_ field: ConfigurationField) throws(ConfigurationError) -> [(
+        name: String, weight: Int
+    )]? {
+        let resources = try field.elements().map { entry throws(ConfigurationError) in
             try entry.allow(["name", "weight"])
             return (name: try entry["name"].name(), weight: max(1, try entry["weight"].integer(in: 0...100) ?? 1))
         }
         return resources.isEmpty ? nil : resources
     }
 
-    private mutating func readSpread(_ field: ConfigurationField) throws(Fault) {
+    private mutating func readSpread(_ field: ConfigurationField) throws(ConfigurationError) {
         let type = field["defaultingType"]
         let list = try field["defaultConstraints"].elements()
         guard try type.string() == "List" else {
@@ -174,7 +179,7 @@ extension SchedulingProfile {
             return
         }
         self.hasSystemSpread = false
-        self.defaultConstraints = try list.map { entry throws(Fault) in
+        self.defaultConstraints = try list.map { entry throws(ConfigurationError) in
             try entry.allow([
                 "maxSkew", "topologyKey", "whenUnsatisfiable", "minDomains", "nodeAffinityPolicy", "nodeTaintsPolicy",
             ])

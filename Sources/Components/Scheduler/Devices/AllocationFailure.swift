@@ -4,6 +4,6 @@ enum AllocationFailure: Error {
     case infeasible(String)
     /// The search has used up its steps, so it is not known whether the node can have the pod.
     case timeout
-    /// A claim, class or pool is faulty, which ends the scheduling attempt for all nodes.
+    /// A claim, class or pool is invalid, which ends the scheduling attempt for all nodes.
     case error(String)
 }

@@ -53,7 +53,7 @@ struct DeviceAllocator {
         var search = DeviceSearch(demands, usage: state.usage, countersLeft: counters, steps: steps)
         defer { steps = search.steps }
         if let choices = try search.solve() { return choices }
-        let hasInvalid = offers.contains { $0.pool.fault == .invalid }
+        let hasInvalid = offers.contains { $0.pool.problem == .invalid }
         throw .infeasible(hasInvalid ? "invalid resource pools were encountered" : "cannot allocate all claims")
     }
 
@@ -66,13 +66,13 @@ struct DeviceAllocator {
     ) throws(AllocationFailure) -> DeviceSearch.Demand {
         let takesAll = option.count == nil
         for (pool, _) in offers where takesAll {
-            guard let fault = pool.fault?.rawValue else { continue }
-            throw .error("\(option.origin): asks for all devices, but resource pool \(pool.id) is currently \(fault)")
+            guard let problem = pool.problem?.rawValue else { continue }
+            throw .error("\(option.origin): asks for all devices, but resource pool \(pool.id) is currently \(problem)")
         }
         var demand = DeviceSearch.Demand(claim: claim, option: option)
         var selected = 0
         do throws(AllocationFailure) {
-            for device in offers.filter({ $0.pool.fault == nil }).flatMap(\.devices) {
+            for device in offers.filter({ $0.pool.problem == nil }).flatMap(\.devices) {
                 let isFree = option.isAdmin || state.usage.admits(device)
                 guard isFree || takesAll, try option.selects(device, steps: &steps),
                     let share = device.share(for: option.capacity, besides: state.usage.consumed[device.id] ?? [:])

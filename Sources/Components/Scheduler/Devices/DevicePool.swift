@@ -32,7 +32,7 @@ struct DevicePool {
     }
 
     /// The reason why no device of a pool is allocated, as messages word it.
-    enum Fault: String {
+    enum Problem: String {
         /// Slices of the generation are missing.
         case incomplete = "being updated"
         /// Devices or counter sets have the same name, or a device consumes a counter that does not exist.
@@ -40,7 +40,7 @@ struct DevicePool {
     }
 
     let id: ID
-    let fault: Fault?
+    let problem: Problem?
     let hasBindingConditions: Bool
     private let slices: [Slice]
     private let counters: [Counter: Quantity]
@@ -62,7 +62,7 @@ struct DevicePool {
             && devices.lazy.flatMap(\.counters).allSatisfy { counters[$0.counter] != nil }
         let isComplete = slices.first?.spec.pool.resourceSliceCount == Int64(slices.count)
         self.id = id
-        self.fault = isComplete ? (isValid ? nil : .invalid) : .incomplete
+        self.problem = isComplete ? (isValid ? nil : .invalid) : .incomplete
         self.hasBindingConditions = devices.contains { !$0.spec.bindingConditions.isEmpty }
         self.slices = slices
         self.counters = counters

@@ -4,7 +4,8 @@ internal import Wire
 
 /// The compiled CEL selectors of a DeviceClass or of a request.
 struct DeviceSelection {
-    private let selectors: [(expression: String, program: Result<DeviceSelectorProgram, DeviceSelectorProgram.Fault>)]
+    private let selectors:
+        [(expression: String, program: Result<DeviceSelectorProgram, DeviceSelectorProgram.SelectorError>)]
     private let owner: String
 
     /// - Parameter owner: the kind and name of the object, for messages.
@@ -12,7 +13,7 @@ struct DeviceSelection {
         self.owner = owner
         self.selectors = selectors.map { selector in
             let text = selector.cel?.expression ?? ""
-            return (text, Result { () throws(DeviceSelectorProgram.Fault) in try DeviceSelectorProgram(text) })
+            return (text, Result { () throws(DeviceSelectorProgram.SelectorError) in try DeviceSelectorProgram(text) })
         }
     }
 
@@ -22,9 +23,9 @@ struct DeviceSelection {
             switch selector.program.flatMap({ device.meets($0, expression: selector.expression, steps: &steps) }) {
             case .success(true): continue
             case .success(false): return false
-            case .failure(let fault):
+            case .failure(let error):
                 let stage = if case .failure = selector.program { "compile" } else { "runtime" }
-                throw .error("\(self.owner): selector #\(place): CEL \(stage) error: \(fault.text)")
+                throw .error("\(self.owner): selector #\(place): CEL \(stage) error: \(error.text)")
             }
         }
         return true

@@ -49,7 +49,7 @@ struct DeviceState {
     /// A claim that was made for the pod's extended resources.
     func extendedClaim(of pod: ScheduledPod) -> ResourceV1.ResourceClaim? {
         self.extendedClaims[pod.key]?.sorted().compactMap { self.claims[$0] }
-            .first { ResourceClaims.ownerFault(of: $0, for: pod.pod) == nil }
+            .first { ResourceClaims.ownerMismatch(of: $0, for: pod.pod) == nil }
     }
 
     /// True if a driver has reported a binding failure for the claim's devices, or has taken too long.

@@ -32,7 +32,7 @@ final class PublishedDevice {
     let counters: [(counter: DevicePool.Counter, amount: Quantity)]
     /// True if several requests can have it at a time, each with a part of its capacity (KEP-5075).
     let isShareable: Bool
-    private var verdicts: [String: Result<Bool, DeviceSelectorProgram.Fault>] = [:]
+    private var verdicts: [String: Result<Bool, DeviceSelectorProgram.SelectorError>] = [:]
 
     init(_ device: ResourceV1.Device, in slice: ResourceV1.ResourceSliceSpec) {
         let pool = DevicePool.ID(driver: slice.driver, name: slice.pool.name)
@@ -50,12 +50,12 @@ final class PublishedDevice {
 
     /// - Parameter steps: pays for a verdict that is not cached, with one step for ten units of CEL's cost.
     func meets(_ program: DeviceSelectorProgram, expression: String, steps: inout Int) -> Result<
-        Bool, DeviceSelectorProgram.Fault
+        Bool, DeviceSelectorProgram.SelectorError
     > {
         if let known = self.verdicts[expression] { return known }
         if self.verdicts.count >= Self.verdictsMax { self.verdicts = [:] }
         var cost: UInt64 = 0
-        let verdict = Result { () throws(DeviceSelectorProgram.Fault) in
+        let verdict = Result { () throws(DeviceSelectorProgram.SelectorError) in
             try program.matches(self.spec, driver: self.id.pool.driver, cost: &cost)
         }
         steps -= 1 + Int(clamping: cost / 10)

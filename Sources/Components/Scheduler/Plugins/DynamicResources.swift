@@ -34,8 +34,8 @@ final class DynamicResourcesFilter: Filter {
     private var results: [NodeSlot: Result<Solution, AllocationFailure>] = [:]
     /// The claims that have ruled out a node, as indices into `allocated`.
     private var unavailable: Set<Int> = []
-    /// The first fault that was met in a claim, class or pool.
-    private var fault: String?
+    /// The first problem that was met in a claim, class or pool.
+    private var firstError: String?
     /// The first node on which the search ran out of steps.
     private var undecidedNode: String?
 
@@ -62,23 +62,25 @@ final class DynamicResourcesFilter: Filter {
         of pod: ScheduledPod,
         in state: DeviceState
     ) throws(Rejection) -> [ResourceV1.ResourceClaim] {
-        func refusal(_ reason: String) -> Rejection { Rejection(reason, isFinal: true) }
+        func unresolvable(_ reason: String) -> Rejection { Rejection(reason, isFinal: true) }
         var claims: [ResourceV1.ResourceClaim] = []
         for entry in pod.pod.spec.resourceClaims {
             let reference = ResourceClaims.reference(entry, of: pod.pod)
-            guard reference != .pending else { throw refusal(ResourceClaims.notCreated(for: pod.pod)) }
+            guard reference != .pending else { throw unresolvable(ResourceClaims.notCreated(for: pod.pod)) }
             guard let name = reference.name else { continue }
             let key = ObjectKey(namespace: pod.key.namespace, name: name)
-            guard let claim = state.claims[key] else { throw refusal("could not find ResourceClaim \"\(key)\"") }
-            if claim.metadata.deletionTimestamp != nil { throw refusal("resourceclaim \"\(name)\" is being deleted") }
-            if case .generated = reference, let fault = ResourceClaims.ownerFault(of: claim, for: pod.pod) {
-                throw refusal(fault)
+            guard let claim = state.claims[key] else { throw unresolvable("could not find ResourceClaim \"\(key)\"") }
+            if claim.metadata.deletionTimestamp != nil {
+                throw unresolvable("resourceclaim \"\(name)\" is being deleted")
+            }
+            if case .generated = reference, let mismatch = ResourceClaims.ownerMismatch(of: claim, for: pod.pod) {
+                throw unresolvable(mismatch)
             }
             if claim.status.reservedFor.count >= ResourceClaims.consumersMax, !claim.isReserved(for: pod.pod) {
-                throw refusal("resourceclaim in use")
+                throw unresolvable("resourceclaim in use")
             }
             if claim.status.allocation == nil, state.allocating.contains(key) {
-                throw refusal("resource claim \(key) is in the process of being allocated")
+                throw unresolvable("resource claim \(key) is in the process of being allocated")
             }
             if !claims.contains(claim) { claims.append(claim) }
         }
@@ -102,15 +104,15 @@ final class DynamicResourcesFilter: Filter {
     /// The error with which the attempt ends. A search that ran out of steps is none if another node is feasible.
     func error(hasFeasibleNode: Bool) -> String? {
         let timeout = self.undecidedNode.map { "node \($0): timed out trying to allocate devices" }
-        let text = self.fault ?? (hasFeasibleNode ? nil : timeout)
+        let text = self.firstError ?? (hasFeasibleNode ? nil : timeout)
         return text.map { "running \"DynamicResources\" filter plugin: \($0)" }
     }
 
     private func result(on node: NodeState) -> Result<Solution, AllocationFailure> {
         if let known = self.results[node.slot] { return known }
-        if let fault { return .failure(.error(fault)) }
+        if let firstError { return .failure(.error(firstError)) }
         let result = Result { () throws(AllocationFailure) in try self.solve(on: node) }
-        if case .failure(.error(let text)) = result { self.fault = text }
+        if case .failure(.error(let text)) = result { self.firstError = text }
         if case .failure(.timeout) = result { self.undecidedNode = self.undecidedNode ?? node.name }
         self.results[node.slot] = result
         return result

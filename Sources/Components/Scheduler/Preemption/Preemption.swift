@@ -29,7 +29,7 @@ struct Preemption {
         var reasons = ReasonHistogram()
         reasons.add(["Preemption is not helpful for scheduling"], times: self.cluster.order.count - nodes.count)
         if self.cluster.priorities.elements.contains(where: { $0 < self.pod.priority }) {
-            let candidates = self.candidates(among: nodes, refusals: &reasons, random: &random)
+            let candidates = self.candidates(among: nodes, rejections: &reasons, random: &random)
             if !candidates.isEmpty { return .candidates(candidates) }
         } else {
             reasons.add([Self.noVictims], times: nodes.count)
@@ -50,7 +50,7 @@ struct Preemption {
 
     private func candidates(
         among nodes: [NodeState],
-        refusals: inout ReasonHistogram,
+        rejections: inout ReasonHistogram,
         random: inout SeededGenerator
     ) -> [PreemptionCandidate] {
         let profile = self.cycle.input.profile
@@ -66,7 +66,7 @@ struct Preemption {
                 candidates.append(candidate)
                 hasHarmless = hasHarmless || candidate.violations == 0
             } catch {
-                refusals.add(error.reasons)
+                rejections.add(error.reasons)
             }
         }
         return candidates

@@ -60,7 +60,7 @@ package final class GRPCRouter: HTTPHandler {
 
     package func directAnswer(to request: HTTPServerRequest) -> HTTPDirectAnswer? {
         guard let method = self.methods.withLock({ $0[request.head.path] }), let route = method.direct,
-            Self.refusal(of: request) == nil
+            Self.rejectionStatus(of: request) == nil
         else { return nil }
         let headers = request.head.headers
         // Unusual calls are left to `handle`, which reports the error.
@@ -83,8 +83,8 @@ package final class GRPCRouter: HTTPHandler {
 
     package func handle(_ request: HTTPServerRequest, _ response: HTTPResponseWriter) async {
         do {
-            if let refusal = Self.refusal(of: request) {
-                return try await response.respond(status: refusal, headers: ["content-type": "text/plain"])
+            if let rejectionStatus = Self.rejectionStatus(of: request) {
+                return try await response.respond(status: rejectionStatus, headers: ["content-type": "text/plain"])
             }
             // A gRPC port that does not require client certificates is open to everyone who reaches it.
             request.connection?.didAuthenticate()
@@ -107,7 +107,7 @@ package final class GRPCRouter: HTTPHandler {
     }
 
     /// Returns the HTTP status for a request that is not a gRPC call; nil if it is one.
-    private static func refusal(of request: HTTPServerRequest) -> Int? {
+    private static func rejectionStatus(of request: HTTPServerRequest) -> Int? {
         guard request.head.headers.first("content-type")?.hasPrefix("application/grpc") == true else { return 415 }
         return request.head.method == "POST" ? nil : 405
     }

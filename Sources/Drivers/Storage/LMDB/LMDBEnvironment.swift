@@ -20,7 +20,7 @@ final class LMDBEnvironment: Sendable {
     /// The data file's path.
     let path: String
 
-    /// The fault handling for mapped pages that the disk cannot read; see `martlet_mapping.h`.
+    /// The handling of page faults in mapped pages that the disk cannot read; see `martlet_mapping.h`.
     private let mapping: Int32
 
     /// Opens or makes the file. `sizeMax` is the address space reserved for it, beyond which it cannot grow.
@@ -91,7 +91,7 @@ final class LMDBEnvironment: Sendable {
     }
 
     /// The number of failed page reads in the file.
-    var faults: UInt32 { martlet_mapping_faults(self.mapping) }
+    var pageFaults: UInt32 { martlet_mapping_page_faults(self.mapping) }
 
     /// Runs an LMDB call that reads mapped pages. Returns `MDB_CORRUPTED` if a page read fails, or failed earlier.
     func call(_ body: () -> Int32) -> Int32 {

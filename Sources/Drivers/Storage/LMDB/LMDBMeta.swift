@@ -62,8 +62,8 @@ struct LMDBMeta {
         let second = try LMDBMeta(file, at: first.pageSize, path)
         let newest = second.transaction > first.transaction ? second : first
         let distance = max(first.transaction, second.transaction) - min(first.transaction, second.transaction)
-        let isInTurn = first.transaction.isMultiple(of: 2) && !second.transaction.isMultiple(of: 2)
-        guard second.pageSize == first.pageSize, newest.transaction == 0 || (distance == 1 && isInTurn) else {
+        let isAlternating = first.transaction.isMultiple(of: 2) && !second.transaction.isMultiple(of: 2)
+        guard second.pageSize == first.pageSize, newest.transaction == 0 || (distance == 1 && isAlternating) else {
             throw .corrupt(path, at: 0, "the meta pages are inconsistent")
         }
         self = newest

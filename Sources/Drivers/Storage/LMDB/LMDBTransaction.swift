@@ -9,12 +9,12 @@ final class LMDBTransaction {
 
     private let environment: LMDBEnvironment
     private var transaction: OpaquePointer?
-    private let faults: UInt32
+    private let pageFaults: UInt32
 
     init(takingOwnershipOf transaction: OpaquePointer, environment: LMDBEnvironment) {
         self.transaction = transaction
         self.environment = environment
-        self.faults = environment.faults
+        self.pageFaults = environment.pageFaults
     }
 
     deinit {
@@ -26,7 +26,7 @@ final class LMDBTransaction {
 
     /// True if no page read has failed since the transaction began; otherwise bytes that it returned may be gone by
     /// now.
-    var isIntact: Bool { self.environment.faults == self.faults }
+    var isIntact: Bool { self.environment.pageFaults == self.pageFaults }
 
     /// Makes the changes visible to others.
     func commit() throws(StorageError) {

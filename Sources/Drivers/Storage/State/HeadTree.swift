@@ -24,7 +24,7 @@ struct HeadTree {
         }
         switch self.transaction.with(key, in: self.tree, { Self.head($0, of: key.span) }) {
         case .found(let head?): return head
-        case .found(nil): throw self.refusal(of: key)
+        case .found(nil): throw self.damageError(of: key)
         case .absent: return nil
         case .failed(let error): throw MVCCError(error)
         }
@@ -72,7 +72,7 @@ struct HeadTree {
             }
             if let end, !Self.precedes(key, end) { return false }
             guard let head = Self.head(value, of: key) else {
-                throw self.refusal(of: key.withUnsafeBufferPointer { Array($0) })
+                throw self.damageError(of: key.withUnsafeBufferPointer { Array($0) })
             }
             return try body(key, head)
         }
@@ -124,18 +124,18 @@ struct HeadTree {
         // No entry is as short as a checksum.
         while bytes.count - position > Self.checksumSize {
             let end = position + 4 + Int(bytes.bigEndian32(at: position))
-            guard end <= bytes.count, let head = KeyHead(bytes, at: end) else { throw self.refusal(of: bucketKey) }
+            guard end <= bytes.count, let head = KeyHead(bytes, at: end) else { throw self.damageError(of: bucketKey) }
             let suffix = bytes.extracting(position + 4..<end).withUnsafeBufferPointer { Array($0) }
             bucket.append((suffix, head))
             position = end + KeyHead.encodedSize
         }
         guard Self.isSealed(bytes, of: bucketKey.span) else {
-            throw self.refusal(of: bucketKey)
+            throw self.damageError(of: bucketKey)
         }
         return bucket
     }
 
-    private func refusal(of key: [UInt8]) -> MVCCError {
+    private func damageError(of key: [UInt8]) -> MVCCError {
         self.damage.refuse(.head(key)) {
             let name = String(decoding: key, as: UTF8.self).debugDescription
             return .init(message: "the index entry of \(name) is damaged: the next start rebuilds the index", key: key)

@@ -6,7 +6,7 @@ extension KeyspaceView {
     static let authKey = Array("auth".utf8)
 
     /// Users and roles as they are stored.
-    package func auth() throws(MVCCError) -> AuthBook {
+    package func auth() throws(MVCCError) -> AuthTable {
         var users: [AuthUser] = []
         try self.visit(self.trees.users) { bytes throws(MVCCError) in users.append(try AuthUser(encoded: bytes)) }
         var roles: [AuthRole] = []
@@ -16,14 +16,14 @@ extension KeyspaceView {
         }
         switch settings {
         case .found(let settings?):
-            return AuthBook(
+            return AuthTable(
                 isEnabled: settings.isEnabled,
                 revision: settings.revision,
                 users: users,
                 roles: roles
             )
         case .found(nil): throw MVCCError(.corrupt, "the auth store is corrupt")
-        case .absent: return AuthBook(users: users, roles: roles)
+        case .absent: return AuthTable(users: users, roles: roles)
         case .failed(let error): throw MVCCError(error)
         }
     }

@@ -3,7 +3,7 @@ internal import MVCC
 // The handling of corrupt records.
 extension KeyspaceView {
     /// Returns the error for a corrupt record. It names the key whose value is lost, so that a user can rewrite it.
-    func refusal(of revision: Revision) -> MVCCError {
+    func damageError(of revision: Revision) -> MVCCError {
         self.damage.refuse(.record(revision)) {
             guard let key = self.key(changedLastAt: revision) else {
                 return .init(message: "an older value, of revision \(revision.main), is damaged")

@@ -76,7 +76,7 @@ package class KeyspaceView: KeyspaceReader {
         let key = Self.key(of: revision)
         let lookup: LMDBLookup<Void> = try self.transaction.with(key.span.bytes, in: self.trees.records) {
             bytes throws(MVCCError) in
-            guard RecordChecksum.holds(for: bytes, at: revision) else { throw self.refusal(of: revision) }
+            guard RecordChecksum.holds(for: bytes, at: revision) else { throw self.damageError(of: revision) }
             result = try body(bytes)
         }
         if case .failed(let error) = lookup { throw MVCCError(error) }
@@ -94,33 +94,33 @@ package class KeyspaceView: KeyspaceReader {
             let main = Int64(bitPattern: key.bigEndian64(at: 0))
             let revision = Revision(main: main, sub: Int32(bitPattern: key.bigEndian32(at: 8)))
             if RecordChecksum.holds(for: value, at: revision) { return try body(revision, value) }
-            let refusal = self.refusal(of: revision)
+            let damageError = self.damageError(of: revision)
             do throws(MVCCError) {
                 return try body(revision, value.extracting(0..<0))
             } catch {
-                throw error.code == .corrupt ? refusal : error
+                throw error.code == .corrupt ? damageError : error
             }
         }
         if let failure { throw MVCCError(failure) }
     }
 
     /// The leases as they are stored, with the keys attached to them.
-    package func leases() throws(MVCCError) -> LeaseBook {
-        var book = LeaseBook()
+    package func leases() throws(MVCCError) -> LeaseTable {
+        var leases = LeaseTable()
         var isEmpty = true
         let failure = try self.transaction.visit(self.trees.leases, from: []) { key, value throws(MVCCError) in
             let lease = try StoredLease(key: key, value: value)
-            book.grant(lease.id, timeToLive: lease.timeToLive, remaining: lease.remaining)
+            leases.grant(lease.id, timeToLive: lease.timeToLive, remaining: lease.remaining)
             isEmpty = false
             return true
         }
         if let failure { throw MVCCError(failure) }
-        guard !isEmpty else { return book }
+        guard !isEmpty else { return leases }
         try self.visitHeads(in: KeyRange(key: [], rangeEnd: [0])) { key, head throws(MVCCError) in
-            if head.lease != 0 { book.move(key.withUnsafeBufferPointer { Array($0) }, from: 0, to: head.lease) }
+            if head.lease != 0 { leases.move(key.withUnsafeBufferPointer { Array($0) }, from: 0, to: head.lease) }
             return true
         }
-        return book
+        return leases
     }
 
     static func encode(_ revision: Revision) -> [UInt8] {

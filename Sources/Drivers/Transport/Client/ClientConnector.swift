@@ -86,7 +86,7 @@ struct ClientConnector: Sendable {
         return promise.futureResult
     }
 
-    /// SwiftNIO's own way cannot reach a socket with a long path, nor ask the deputy of a process without root.
+    /// SwiftNIO's own way cannot reach a socket with a long path, nor ask a privileged helper to open it.
     private static func connect(_ bootstrap: ClientBootstrap, toSocketAt path: String, on loop: any EventLoop)
         -> EventLoopFuture<any Channel>
     {

@@ -3,7 +3,7 @@ internal import NIOCore
 /// Rewrites the heads of HTTP/1.1 responses that Go's client takes and NIO's parser refuses, such as those that a shell
 /// script writes for a probe. Confined to its event loop.
 ///
-/// It mends lines that end without a carriage return (RFC 9112 §2.2), and folded lines (§5.2). It drops a field with a
+/// It fixes lines that end without a carriage return (RFC 9112 §2.2), and folded lines (§5.2). It drops a field with a
 /// space before its colon (§5.1), a repeated `Content-Length`, and one beside chunks (§6.3). All else is left to the
 /// parser.
 final class ResponseHeadRepair: ChannelInboundHandler, RemovableChannelHandler {

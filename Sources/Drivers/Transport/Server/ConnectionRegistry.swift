@@ -8,8 +8,8 @@ final class ConnectionRegistry: Sendable {
         var channels: [ObjectIdentifier: any Channel] = [:]
         var emptyWaiters: [CheckedContinuation<Void, Never>] = []
         var isDraining = false
-        var unsent: UnsentLedger
-        /// True if the ledger's next tick is scheduled.
+        var unsent: UnsentBytesTracker
+        /// True if the tracker's next tick is scheduled.
         var isTicking = false
     }
 
@@ -20,11 +20,11 @@ final class ConnectionRegistry: Sendable {
     init(_ limits: HTTPLimits, logger: Logger) {
         self.tick = StallTimeout.tick(for: limits.unsentTimeout)
         self.logger = logger
-        let unsent = UnsentLedger.Limits(
+        let unsent = UnsentBytesTracker.Limits(
             connectionBytesMax: limits.connectionUnsentBytesMax,
             bytesMax: limits.unsentBytesMax
         )
-        self.state = Mutex(State(unsent: UnsentLedger(limits: unsent)))
+        self.state = Mutex(State(unsent: UnsentBytesTracker(limits: unsent)))
     }
 
     /// Adds a connection until it closes. Returns false if the server is shutting down.

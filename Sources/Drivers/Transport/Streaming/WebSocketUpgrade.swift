@@ -3,7 +3,7 @@ internal import Streams
 /// The server's side of a WebSocket handshake (RFC 6455 §4.2).
 package enum WebSocketUpgrade {
     /// A rejected handshake, answered with a plain HTTP response.
-    package struct Refusal: Error {
+    package struct HandshakeError: Error {
         package var status: Int
         package var message: String
         package var headers: HTTPHeaders
@@ -26,7 +26,7 @@ package enum WebSocketUpgrade {
     }
 
     /// Agrees to a WebSocket and a subprotocol ("": none), and returns the connection.
-    /// - Throws: `Refusal` before anything was answered.
+    /// - Throws: `HandshakeError` before anything was answered.
     package static func accept(_ request: HTTPServerRequest, _ response: HTTPResponseWriter, subprotocol: String)
         async throws -> WebSocketConnection
     {
@@ -35,16 +35,16 @@ package enum WebSocketUpgrade {
     }
 
     /// The head of a 101 that agrees to WebSocket and a subprotocol ("": none).
-    package static func answer(_ headers: HTTPHeaders, _ subprotocol: String) throws(Refusal) -> HTTPHeaders {
+    package static func answer(_ headers: HTTPHeaders, _ subprotocol: String) throws(HandshakeError) -> HTTPHeaders {
         guard headers.first("sec-websocket-version") == "13" else {
-            throw Refusal(
+            throw HandshakeError(
                 status: 400,
                 message: "only version 13 of WebSocket is served",
                 headers: ["sec-websocket-version": "13"]
             )
         }
         guard let key = headers.first("sec-websocket-key"), WebSocketHandshake.isKey(key) else {
-            throw Refusal(status: 400, message: "Sec-WebSocket-Key is missing or invalid")
+            throw HandshakeError(status: 400, message: "Sec-WebSocket-Key is missing or invalid")
         }
         var answer: HTTPHeaders = [
             "upgrade": "websocket", "connection": "Upgrade",

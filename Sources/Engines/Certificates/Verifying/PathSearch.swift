@@ -15,7 +15,7 @@ struct PathSearch {
     private let now: Instant
     private var attempts = 0
     /// The best reason so far why a path that reaches a root is of no use.
-    private var refusal: CertificateError?
+    private var rejection: CertificateError?
 
     /// Returns a valid path, which begins with the leaf.
     /// - Parameter host: the name that the leaf must have; nil for none.
@@ -31,14 +31,14 @@ struct PathSearch {
         try search.check(leaf, above: [])
         if let host { try leaf.check(host: host) }
         if roots.contains(leaf) {
-            if let refusal = search.refusal(of: [leaf]) { throw refusal }
+            if let rejection = search.rejection(of: [leaf]) { throw rejection }
             return [leaf]
         }
         if intermediates.count > Self.fewIntermediates { try search.checkRootsReach(leaf, through: intermediates) }
         do {
             return try search.completion(of: [leaf])
         } catch {
-            throw search.refusal ?? error
+            throw search.rejection ?? error
         }
     }
 
@@ -63,8 +63,8 @@ struct PathSearch {
             do {
                 try self.check(issuer, above: path, isIntermediate: index >= roots.count)
                 guard index < roots.count else { return try self.completion(of: path + [issuer]) }
-                guard let refusal = self.refusal(of: path + [issuer]) else { return path + [issuer] }
-                self.refusal = self.refusal ?? refusal
+                guard let rejection = self.rejection(of: path + [issuer]) else { return path + [issuer] }
+                self.rejection = self.rejection ?? rejection
             } catch {
                 failure = error
             }
@@ -130,7 +130,7 @@ struct PathSearch {
     }
 
     /// Returns the reason why a complete path does not serve the purpose; nil if it does.
-    private func refusal(of path: [X509Certificate]) -> CertificateError? {
+    private func rejection(of path: [X509Certificate]) -> CertificateError? {
         guard Policies.allow(path) else {
             let reason = "no valid chains built: 1 candidate chains with invalid policies"
             return CertificateError(.notPermitted, reason, in: path[0])

@@ -32,7 +32,7 @@ extension Applier {
     }
 
     /// The authorization error for a user's command; nil if it is permitted.
-    func refusal(of command: Command, by stamp: AuthStamp) -> AuthRefusal? {
+    func denial(of command: Command, by stamp: AuthStamp) -> AuthError? {
         if stamp == .own { return nil }
         do {
             try self.auth.require(command, stamp, leases: self.leases)

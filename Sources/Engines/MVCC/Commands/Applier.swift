@@ -4,11 +4,11 @@
 package struct Applier<Space: KeyspaceWriter> {
     package let space: Space
     /// The leases after the commands applied so far.
-    package internal(set) var leases: LeaseBook
+    package internal(set) var leases: LeaseTable
     /// The users and roles after the commands applied so far.
-    package var auth: AuthBook
+    package var auth: AuthTable
     /// The alarms after the commands applied so far.
-    package private(set) var alarms: AlarmBook
+    package private(set) var alarms: AlarmSet
     /// The number of keys written.
     package internal(set) var putCount = 0
     /// The number of keys deleted.
@@ -31,9 +31,9 @@ package struct Applier<Space: KeyspaceWriter> {
     /// Creates an applier for a keyspace and its leases.
     package init(
         space: Space,
-        leases: LeaseBook,
-        auth: AuthBook = AuthBook(),
-        alarms: AlarmBook = AlarmBook(),
+        leases: LeaseTable,
+        auth: AuthTable = AuthTable(),
+        alarms: AlarmSet = AlarmSet(),
         keepsChanges: Bool = true
     ) {
         self.space = space
@@ -69,7 +69,7 @@ package struct Applier<Space: KeyspaceWriter> {
     }
 
     private mutating func evaluate(_ command: Command) throws(MVCCError) -> CommandResult {
-        if let refusal = self.alarms.refusal(of: command) { throw refusal }
+        if let rejection = self.alarms.rejection(of: command) { throw rejection }
         switch command {
         case .put(let operation):
             try self.check(operation)
@@ -108,7 +108,7 @@ package struct Applier<Space: KeyspaceWriter> {
         case .authenticate(let stamp, let token):
             return self.authenticate(stamp, token: token)
         case .authorized(let stamp, let command):
-            if let refusal = self.refusal(of: command, by: stamp) { return .authRefused(refusal) }
+            if let denial = self.denial(of: command, by: stamp) { return .authRefused(denial) }
             return try self.evaluate(command)
         }
     }

@@ -12,7 +12,7 @@ package enum CommandResult: Sendable {
     case authChanged(AuthChange)
     case authenticated(user: String, token: String)
     /// The command is not permitted, or is invalid for the current users and roles. Nothing was changed.
-    case authRefused(AuthRefusal)
+    case authRefused(AuthError)
     /// The command was refused and changed nothing. The exception is `.damaged`: the command was applied, but the data
     /// for its response cannot be read.
     case refused(MVCCError)

@@ -21,7 +21,7 @@ package protocol KeyspaceWriter: KeyspaceReader {
     /// Stores or deletes a user or a role, or stores the auth settings.
     func setAuthRecord(_ record: AuthRecord) throws(MVCCError)
     /// Stores the active alarms.
-    func setAlarms(_ alarms: AlarmBook) throws(MVCCError)
+    func setAlarms(_ alarms: AlarmSet) throws(MVCCError)
     /// Stores the target version of a cluster downgrade; nil means no downgrade.
     func setDowngrade(_ target: String?) throws(MVCCError)
 }

@@ -148,11 +148,11 @@ public final class SharedInformers: Sendable {
 
     private func wait(for missing: @escaping @Sendable (State) -> Set<InformerScope>) async {
         let isOver = { (state: State) in missing(state).isEmpty }
-        Loop.addObstacle(to: "list") {
+        Loop.addBlocker(to: "list") {
             let names = Set(self.state.withLock { missing($0) }.map { "\($0.resource.groupResource)" })
             return "it waits for the first list of \(names.sorted().joined(separator: ", "))"
         }
-        defer { Loop.removeObstacle(to: "list") }
+        defer { Loop.removeBlocker(to: "list") }
         // Each first list releases all waiters, and so does the cancellation of one.
         while !self.state.withLock({ isOver($0) }), !Task.isCancelled { await self.waitForRelease(unless: isOver) }
     }

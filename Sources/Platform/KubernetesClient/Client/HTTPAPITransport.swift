@@ -133,7 +133,7 @@ package struct HTTPAPITransport: APITransport {
         let response = try await SystemWallClock().withTimeout(self.requestTimeout, throwing: late) {
             try await exchange.response()
         }
-        guard response.status == 101 else { throw try await Self.refusal(response) }
+        guard response.status == 101 else { throw try await Self.error(for: response) }
         let chosen = response.headers.first("sec-websocket-protocol") ?? ""
         guard response.headers.first("sec-websocket-accept") == WebSocketHandshake.accept(key),
             subprotocols.contains(chosen)
@@ -146,7 +146,7 @@ package struct HTTPAPITransport: APITransport {
     }
 
     /// The error for a refused upgrade: a `Status`, or the message of a kubelet or runtime behind the server.
-    private static func refusal(_ response: HTTPClientResponse) async throws -> any Error {
+    private static func error(for response: HTTPClientResponse) async throws -> any Error {
         let body = try await response.body.collect(upTo: 1 << 20)
         let bytes = Array(body.readableBytesView)
         if let status = try? MetaV1.Status(json: bytes), status.status == "Failure" { return StatusError(status) }

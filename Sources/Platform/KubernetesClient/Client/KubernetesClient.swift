@@ -213,7 +213,7 @@ public struct KubernetesClient: Sendable {
     package func stream(_ request: APIRequest) async throws -> APIBody {
         let response = try await self.transport.send(request)
         guard (200..<300).contains(response.status) else {
-            throw ResponseReader.refusal(response, try await ResponseReader.bytes(response.body))
+            throw ResponseReader.error(for: response, body: try await ResponseReader.bytes(response.body))
         }
         return response.body
     }

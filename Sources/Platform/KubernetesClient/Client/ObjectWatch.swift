@@ -68,14 +68,14 @@ public struct ObjectWatch<Object: APIObject>: AsyncSequence, Sendable {
                         break
                     }
                     return Event(type: .deleted, object: (try? Object(decoding: message)) ?? last)
-                case .failed(let error, _) where !self.cursor.hasWatched && Self.isRefusal(error): throw error
+                case .failed(let error, _) where !self.cursor.hasWatched && Self.isRejection(error): throw error
                 case .failed, .watchEnded, .changed(.replace): break
                 }
             }
             return self.pending.popLast()
         }
 
-        private static func isRefusal(_ error: any Error) -> Bool {
+        private static func isRejection(_ error: any Error) -> Bool {
             if let status = error as? StatusError { return (400...406).contains(status.code) }
             return [.invalidConfiguration, .credentialPlugin].contains((error as? ClientError)?.code)
         }

@@ -21,7 +21,7 @@ enum ResponseReader {
     /// - Throws: `StatusError` when the server refused.
     static func object(_ response: APIResponse, allowsStandIns: Bool) async throws -> Message {
         let bytes = try await Self.bytes(response.body)
-        guard (200..<300).contains(response.status) else { throw Self.refusal(response, bytes) }
+        guard (200..<300).contains(response.status) else { throw Self.error(for: response, body: bytes) }
         return try Self.object(bytes, allowsStandIns: allowsStandIns)
     }
 
@@ -57,7 +57,7 @@ enum ResponseReader {
     }
 
     /// Decodes the error from an unsuccessful response.
-    static func refusal(_ response: APIResponse, _ bytes: [UInt8]) -> any Error {
+    static func error(for response: APIResponse, body bytes: [UInt8]) -> any Error {
         if bytes.starts(with: ObjectEnvelope.prefix), let envelope = try? ObjectEnvelope(bytes),
             envelope.kind == "Status", let status = try? MetaV1.Status(protobuf: envelope.raw)
         {

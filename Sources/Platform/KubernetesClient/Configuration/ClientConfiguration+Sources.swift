@@ -19,14 +19,14 @@ extension ClientConfiguration {
     /// Creates a configuration without any file.
     /// - Parameters:
     ///   - server: The URL of the API server. Credentials need `https`.
-    ///   - certificateAuthorityPEM: The CA certificates to trust; nil for those of the system.
+    ///   - caPEM: The CA certificates to trust; nil for those of the system.
     ///   - token: A bearer token.
     ///   - clientCertificatePEM: A client certificate.
     ///   - clientKeyPEM: The key of that certificate.
     /// - Throws: ``ClientError`` if the arguments do not fit together.
     public init(
         server: String,
-        certificateAuthorityPEM: String? = nil,
+        caPEM: String? = nil,
         token: String? = nil,
         clientCertificatePEM: String? = nil,
         clientKeyPEM: String? = nil
@@ -37,7 +37,7 @@ extension ClientConfiguration {
         func data(_ text: String) -> JSONValue { .string(Base64.encode(Array(text.utf8))) }
         var profile = ClientProfile()
         profile.cluster[at: "server"] = .string(server)
-        profile.cluster[at: "certificate-authority-data"] = certificateAuthorityPEM.map(data)
+        profile.cluster[at: "certificate-authority-data"] = caPEM.map(data)
         profile.user[at: "token"] = token.map(JSONValue.string)
         profile.user[at: "client-certificate-data"] = clientCertificatePEM.map(data)
         profile.user[at: "client-key-data"] = clientKeyPEM.map(data)

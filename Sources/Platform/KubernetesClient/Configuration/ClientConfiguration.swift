@@ -62,7 +62,7 @@ public struct ClientConfiguration: Sendable {
             if connection.insecureSkipTLSVerify {
                 trust = .anyone
             } else {
-                trust = connection.certificateAuthorityPEM.map { .authorities(pem: $0) } ?? .system
+                trust = connection.caPEM.map { .authorities(pem: $0) } ?? .system
             }
             tls = TLSClientConfiguration(
                 trust: trust,

@@ -81,14 +81,14 @@ public struct LeaderElector: Sendable {
         self.logger.info("became the leader", metadata: [LogKey.name: "\(self.key)"])
         let won = election
         // Unstructured, so that the Lease is renewed for as long as a cancelled `body` takes to end.
-        let keeper = Task { try await self.keep(won) }
+        let renewal = Task { try await self.keep(won) }
         do {
             try await withThrowingTaskGroup(of: Void.self) { group in
                 group.addTask { try await body() }
-                group.addTask { try await keeper.value }
+                group.addTask { try await renewal.value }
                 defer {
                     group.cancelAll()
-                    keeper.cancel()
+                    renewal.cancel()
                 }
                 try await group.next()
             }

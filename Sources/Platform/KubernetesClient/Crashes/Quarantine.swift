@@ -4,7 +4,7 @@ internal import Synchronization
 /// Keeps the components of a process away from objects that have crashed them twice, until those objects change.
 /// A write of the status is no change. Components use it through `GuardedWork`.
 ///
-/// There is one for each process, as a crash is a matter of the whole process. State: `Mutex`; the ledger is constant,
+/// There is one for each process, as a crash is a matter of the whole process. State: `Mutex`; the history is constant,
 /// since it changes only when a process ends.
 package final class Quarantine: Sendable {
     /// The time for which a key without an object is skipped, since its changes cannot be detected. The event for an
@@ -14,7 +14,7 @@ package final class Quarantine: Sendable {
     package static let eventReason = "SkippedAfterCrashes"
 
     private static let installed = AtomicLazyReference<Quarantine>()
-    private static let inactive = Quarantine(ledger: CrashLedger(), slots: nil)
+    private static let inactive = Quarantine(history: CrashHistory(), slots: nil)
 
     /// The quarantine of this process. Without a supervisor it marks and skips nothing.
     package static var current: Quarantine { Self.installed.load() ?? Self.inactive }
@@ -24,23 +24,23 @@ package final class Quarantine: Sendable {
         var reportedAt: [CrashSuspect: Instant] = [:]
     }
 
-    /// The ledger's entries by the identity of their objects.
-    private let entries: [String: [CrashLedger.Entry]]
+    /// The history's entries by the identity of their objects.
+    private let entries: [String: [CrashHistory.Entry]]
     private let slots: WorkSlots?
     private let setTimeLimit: @Sendable (Bool) -> Void
     private let clock: any WallClock
     private let state = Mutex(State())
     private let wakeup = WakeupSignal()
 
-    /// A quarantine for the objects in `ledger`, which marks all work in `slots`.
+    /// A quarantine for the objects in `history`, which marks all work in `slots`.
     /// - Parameter setTimeLimit: called on the working thread with true before marked work, and with false after it.
     package init(
-        ledger: CrashLedger,
+        history: CrashHistory,
         slots: WorkSlots?,
         clock: any WallClock = SystemWallClock(),
         setTimeLimit: @escaping @Sendable (Bool) -> Void = { _ in }
     ) {
-        self.entries = Dictionary(grouping: ledger.entries, by: \.suspect.identity)
+        self.entries = Dictionary(grouping: history.entries, by: \.suspect.identity)
         self.slots = slots
         self.setTimeLimit = setTimeLimit
         self.clock = clock
@@ -59,7 +59,7 @@ package final class Quarantine: Sendable {
     }
 
     func skips(_ work: GuardedWork) -> Bool {
-        guard !self.entries.isEmpty, let entry = self.entry(of: work.suspect), entry.count >= CrashLedger.crashesMax,
+        guard !self.entries.isEmpty, let entry = self.entry(of: work.suspect), entry.count >= CrashHistory.crashesMax,
             entry.suspect.fingerprint == Self.fingerprint(of: work)
         else { return false }
         guard work.object != nil || (entry.time..<entry.time + Self.retryInterval).contains(self.clock.now()) else {
@@ -108,7 +108,7 @@ package final class Quarantine: Sendable {
         }
     }
 
-    private func entry(of suspect: CrashSuspect) -> CrashLedger.Entry? {
+    private func entry(of suspect: CrashSuspect) -> CrashHistory.Entry? {
         self.entries[suspect.identity]?.first { $0.suspect.component == suspect.component }
     }
 

@@ -1,6 +1,6 @@
 /// Notices that a controller or the scheduler meets errors of a server, and no write succeeds. It does no I/O.
 ///
-/// A refusal concerns one object and its owner, and is no outage, even if a webhook has given it the code 500.
+/// A rejection concerns one object and its owner, and is no outage, even if a webhook has given it the code 500.
 package struct WriteOutage<Key: Equatable> {
     /// The longest wait of the key that stands for the outage, so that its end is noticed soon.
     package static var retryInterval: Duration { .seconds(30) }
@@ -31,7 +31,7 @@ package struct WriteOutage<Key: Equatable> {
     }
 }
 
-/// An error that tells a server's failure from its refusal.
+/// An error that tells a server's failure from its rejection.
 package protocol PossibleOutage: Error {
     /// True if the server has failed, whatever it was asked.
     var isOutage: Bool { get }

@@ -3,9 +3,9 @@ internal import Raft
 
 extension ApplyThread {
     /// Publishes an auth change to the other threads, before the waiting requests are answered.
-    func noteAuth(_ result: CommandResult, _ book: AuthBook) {
+    func noteAuth(_ result: CommandResult, _ table: AuthTable) {
         switch result {
-        case .authChanged(let change): self.context.auth.didApply(change, leadingTo: book)
+        case .authChanged(let change): self.context.auth.didApply(change, leadingTo: table)
         case .authenticated(let user, let token): self.context.auth.didAuthenticate(user, token: token)
         default: break
         }

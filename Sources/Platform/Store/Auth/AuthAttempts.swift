@@ -3,9 +3,9 @@
 struct AuthAttempts: Sendable {
     private var left = 100
 
-    /// Uses up one attempt. Rethrows the refusal if it is not `.authChanged` or no attempt is left.
-    mutating func retry(after refusal: StoreError) throws(StoreError) {
-        guard refusal.code == .authChanged, self.left > 1 else { throw refusal }
+    /// Uses up one attempt. Rethrows the error if it is not `.authChanged` or no attempt is left.
+    mutating func retry(after error: StoreError) throws(StoreError) {
+        guard error.code == .authChanged, self.left > 1 else { throw error }
         self.left -= 1
     }
 }

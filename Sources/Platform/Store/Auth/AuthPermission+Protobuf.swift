@@ -4,7 +4,7 @@ extension AuthPermission {
     /// Converts the permission from a client's grant request.
     init(_ permission: EtcdAuth.Permission) throws(StoreError) {
         guard let number = UInt8(exactly: permission.permType.rawValue), let kind = Kind(rawValue: number) else {
-            throw StoreError(AuthRefusal.invalidManagement)
+            throw StoreError(AuthError.invalidManagement)
         }
         self.init(kind, key: permission.key, rangeEnd: permission.rangeEnd)
     }

@@ -5,7 +5,7 @@ internal import Synchronization
 /// one flag is ever read.
 final class AuthState: Sendable {
     private struct Values {
-        var book: AuthBook
+        var table: AuthTable
         var tokens: TokenTable
     }
 
@@ -14,23 +14,23 @@ final class AuthState: Sendable {
     private let enabled: Atomic<Bool>
     private let values: Mutex<Values>
 
-    init(_ book: AuthBook, _ configuration: StoreAuthConfiguration, clock: any MonotonicClock) {
+    init(_ table: AuthTable, _ configuration: StoreAuthConfiguration, clock: any MonotonicClock) {
         self.configuration = configuration
         self.clock = clock
-        self.enabled = Atomic(book.isEnabled)
-        self.values = Mutex(Values(book: book, tokens: TokenTable(timeToLive: configuration.tokenTimeToLive)))
+        self.enabled = Atomic(table.isEnabled)
+        self.values = Mutex(Values(table: table, tokens: TokenTable(timeToLive: configuration.tokenTimeToLive)))
     }
 
     /// True if authentication is enabled, so that requests need a user.
     var isEnabled: Bool { self.enabled.load(ordering: .acquiring) }
 
     /// Users and roles.
-    var book: AuthBook { self.values.withLock { $0.book } }
+    var table: AuthTable { self.values.withLock { $0.table } }
 
     /// The user of a token; nil if this member does not know the token.
     func stamp(token: String) -> AuthStamp? {
         let now = self.clock.now()
-        return self.values.withLock { $0.tokens.use(token, revision: $0.book.revision, now: now) }
+        return self.values.withLock { $0.tokens.use(token, revision: $0.table.revision, now: now) }
     }
 
     /// Caches a verified signed token until it expires.
@@ -42,18 +42,18 @@ final class AuthState: Sendable {
     // MARK: What is applied
 
     /// Replaces the users and roles with another store's, and forgets all tokens.
-    func startOver(with book: AuthBook) {
+    func startOver(with table: AuthTable) {
         self.values.withLock { values in
-            values.book = book
+            values.table = table
             values.tokens.removeAll()
         }
-        self.enabled.store(book.isEnabled, ordering: .releasing)
+        self.enabled.store(table.isEnabled, ordering: .releasing)
     }
 
     /// Stores the users and roles after an applied change, and drops the tokens that it invalidates.
-    func didApply(_ change: AuthChange, leadingTo book: AuthBook) {
+    func didApply(_ change: AuthChange, leadingTo table: AuthTable) {
         self.values.withLock { values in
-            values.book = book
+            values.table = table
             switch change {
             case .disable: values.tokens.removeAll()
             case .deleteUser(let name), .changePassword(let name, _): values.tokens.remove(user: name)
@@ -62,7 +62,7 @@ final class AuthState: Sendable {
                 break
             }
         }
-        self.enabled.store(book.isEnabled, ordering: .releasing)
+        self.enabled.store(table.isEnabled, ordering: .releasing)
     }
 
     /// Records a token that was issued to a user.

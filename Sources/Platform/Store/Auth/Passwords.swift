@@ -42,7 +42,7 @@ final class Passwords: Sendable {
 extension Passwords {
     /// bcrypt password hashes, as etcd stores them. They are deliberately slow: never call this on an event loop.
     private enum Bcrypt {
-        /// bcrypt's own prefix for hashes without the faults of early versions; etcd's `$2a$` is understood as well.
+        /// bcrypt's own prefix for hashes without the bugs of early versions; etcd's `$2a$` is understood as well.
         private static let prefix = "$2b$"
 
         /// Hashes a password with a new salt; nil if the system's library can not.

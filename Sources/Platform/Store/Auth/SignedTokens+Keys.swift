@@ -17,7 +17,9 @@ extension SignedTokens {
     ) async throws(StoreError) {
         switch method {
         case .hs256, .hs384, .hs512:
-            guard let privateKey, !privateKey.isEmpty else { throw Self.refusal("\(method.rawValue) takes a priv-key") }
+            guard let privateKey, !privateKey.isEmpty else {
+                throw Self.keyError("\(method.rawValue) takes a priv-key")
+            }
             await keys.add(hmac: HMACKey(from: privateKey), digestAlgorithm: method.digest)
         case .rs256, .rs384, .rs512:
             switch try Self.half(rsa: method, publicKey, privateKey) {
@@ -125,11 +127,11 @@ extension SignedTokens {
             try readPrivate(block)
         }
         guard let forSigning else {
-            guard let forVerifying else { throw Self.refusal("\(method.rawValue) takes a pub-key or a priv-key") }
+            guard let forVerifying else { throw Self.keyError("\(method.rawValue) takes a pub-key or a priv-key") }
             return .verifying(forVerifying)
         }
         if let forVerifying, publicOf(forSigning) != forVerifying {
-            throw Self.refusal("pub-key and priv-key are not a pair")
+            throw Self.keyError("pub-key and priv-key are not a pair")
         }
         return .signing(forSigning)
     }
@@ -142,16 +144,16 @@ extension SignedTokens {
         _ body: (_ block: String, _ label: String) throws -> Key
     ) throws(StoreError) -> Key? {
         guard let text else { return nil }
-        guard let block = PEMBlock.all(in: text).first else { throw Self.refusal("\(option) is not in PEM") }
+        guard let block = PEMBlock.all(in: text).first else { throw Self.keyError("\(option) is not in PEM") }
         do {
             return try body(block.text, block.label)
         } catch {
             // The cause is left out: it may quote the key.
-            throw Self.refusal(
+            throw Self.keyError(
                 "\(option) is not a valid \(method.family) for \(method.rawValue), found: \(block.label)"
             )
         }
     }
 
-    private static func refusal(_ text: String) -> StoreError { StoreError(.invalidRequest, "JWT keys: \(text)") }
+    private static func keyError(_ text: String) -> StoreError { StoreError(.invalidRequest, "JWT keys: \(text)") }
 }

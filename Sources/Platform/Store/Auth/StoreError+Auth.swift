@@ -1,9 +1,9 @@
 internal import MVCC
 
 extension StoreError {
-    /// A refusal in etcd's words.
-    init(_ refusal: AuthRefusal) {
-        switch refusal {
+    /// An error in etcd's words.
+    init(_ error: AuthError) {
+        switch error {
         case .authenticationFailed: self.init(.invalidRequest, EtcdText.authenticationFailed)
         case .invalidManagement: self.init(.invalidRequest, EtcdText.invalidAuthManagement)
         case .invalidToken: self.init(.unauthenticated, EtcdText.invalidAuthToken)

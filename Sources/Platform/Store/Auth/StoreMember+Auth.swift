@@ -12,7 +12,7 @@ extension StoreMember {
     func stamp(of context: RPCContext) throws(StoreError) -> AuthStamp? {
         guard self.auth.isEnabled else { return nil }
         if let token = context.metadata.first("token") ?? context.metadata.first("authorization") {
-            guard let stamp = self.auth.stamp(token: token) else { throw StoreError(AuthRefusal.invalidToken) }
+            guard let stamp = self.auth.stamp(token: token) else { throw StoreError(AuthError.invalidToken) }
             return stamp
         }
         guard self.auth.configuration.trustsCommonNames, context.metadata.first("grpcgateway-accept") == nil,
@@ -20,7 +20,7 @@ extension StoreMember {
         else { return nil }
         do {
             let name = try X509Certificate(der: certificate).commonName
-            return name.isEmpty ? nil : AuthStamp(user: name, revision: self.auth.book.revision)
+            return name.isEmpty ? nil : AuthStamp(user: name, revision: self.auth.table.revision)
         } catch {
             return nil
         }
@@ -49,13 +49,13 @@ extension StoreMember {
 
     private func learn(_ token: String) async throws {
         if let signed = self.auth.configuration.signedTokens {
-            guard let (stamp, time) = await signed.verify(token) else { throw StoreError(AuthRefusal.invalidToken) }
+            guard let (stamp, time) = await signed.verify(token) else { throw StoreError(AuthError.invalidToken) }
             return self.auth.learn(token, stamp, lasting: time)
         }
         // A token ends in the index of the entry that issued it, which this member may not have applied yet.
         guard let index = token.split(separator: ".").last.flatMap({ UInt64($0) }),
             index > self.status.now.appliedIndex.rawValue
-        else { throw StoreError(AuthRefusal.invalidToken) }
+        else { throw StoreError(AuthError.invalidToken) }
         try await self.linearize()
     }
 
@@ -63,8 +63,8 @@ extension StoreMember {
     func requireRoot(_ context: RPCContext) async throws {
         guard self.auth.isEnabled else { return }
         let stamp = try await self.identify(context)
-        do throws(AuthRefusal) {
-            try self.auth.book.requireRoot(stamp?.user)
+        do throws(AuthError) {
+            try self.auth.table.requireRoot(stamp?.user)
         } catch {
             throw StoreError(error)
         }
@@ -78,9 +78,9 @@ extension StoreMember {
         var attempts = AuthAttempts()
         while true {
             let stamp = try self.stamp(of: context) ?? AuthStamp(user: "", revision: 0)
-            do throws(AuthRefusal) {
+            do throws(AuthError) {
                 // Leases are looked at when it is applied.
-                try self.auth.book.require(command, stamp, leases: LeaseBook())
+                try self.auth.table.require(command, stamp, leases: LeaseTable())
                 return .authorized(stamp, command)
             } catch {
                 // The auth revision may have changed between reading the stamp and the check.
@@ -117,7 +117,7 @@ extension StoreMember {
     /// Runs an authorized read for a caller, and repeats it if users or roles changed meanwhile.
     func reading<Value>(
         _ context: @autoclosure () -> RPCContext,
-        check: (AuthBook, AuthStamp?) throws(AuthRefusal) -> Void,
+        check: (AuthTable, AuthStamp?) throws(AuthError) -> Void,
         _ body: () throws -> Value
     ) throws -> Value {
         guard self.auth.isEnabled else { return try body() }
@@ -125,16 +125,16 @@ extension StoreMember {
         var attempts = AuthAttempts()
         while true {
             let stamp = try self.stamp(of: context)
-            let book = self.auth.book
-            do throws(AuthRefusal) {
-                try check(book, stamp)
+            let table = self.auth.table
+            do throws(AuthError) {
+                try check(table, stamp)
             } catch {
                 try attempts.retry(after: StoreError(error))
                 continue
             }
             let value = try body()
-            if self.auth.book.revision == book.revision { return value }
-            try attempts.retry(after: StoreError(AuthRefusal.oldRevision))
+            if self.auth.table.revision == table.revision { return value }
+            try attempts.retry(after: StoreError(AuthError.oldRevision))
         }
     }
 }

@@ -124,7 +124,7 @@ package struct ShiftedStore: KeyValueStore {
 
     package func currentRevision() async throws -> Int64 { self.shown(try await self.base.currentRevision()) }
 
-    package var writeObstacle: String? { self.base.writeObstacle }
+    package var writeBlocker: String? { self.base.writeBlocker }
 
     package func compact(at revision: Int64) async throws {
         let revision = try self.own(revision)

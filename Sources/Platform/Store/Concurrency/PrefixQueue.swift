@@ -124,16 +124,16 @@ struct PrefixQueue: Sendable {
     private func read(_ query: RangeQuery) async throws -> RangeResult {
         _ = try await self.member.identify(self.context)
         try await self.member.linearize()
-        return try self.member.reading(self.context) { book, stamp throws(AuthRefusal) in
-            try book.requireReading(query.range, stamp)
+        return try self.member.reading(self.context) { table, stamp throws(AuthError) in
+            try table.requireReading(query.range, stamp)
         } _: {
             try self.member.range(query)
         }
     }
 
     private func watch(_ range: KeyRange, from revision: Int64) throws -> StoreWatch {
-        try self.member.reading(self.context) { book, stamp throws(AuthRefusal) in
-            try book.requireReading(range, stamp)
+        try self.member.reading(self.context) { table, stamp throws(AuthError) in
+            try table.requireReading(range, stamp)
         } _: {
             StoreWatch(source: try self.member.makeWatch(range, from: revision))
         }

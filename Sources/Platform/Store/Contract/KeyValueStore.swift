@@ -54,7 +54,7 @@ package protocol KeyValueStore: Sendable {
 
     /// The reason why the store currently rejects writes, though it may serve reads: a full disk or an alarm. Nil if it
     /// accepts them, or if only a write would tell.
-    var writeObstacle: String? { get }
+    var writeBlocker: String? { get }
 
     /// Works towards room for a write that was refused with `.noSpace`, by dropping all old versions.
     /// - Returns: true if the write is worth repeating; false if this store cannot free any more space by itself.
@@ -74,7 +74,7 @@ package protocol KeyValueStore: Sendable {
 }
 
 extension KeyValueStore {
-    package var writeObstacle: String? { nil }
+    package var writeBlocker: String? { nil }
 
     package func makeRoom() async throws -> Bool { false }
 

@@ -15,7 +15,7 @@ struct EtcdGateway: Sendable {
     /// Answers a request whose path has a route.
     func answer(_ request: HTTPServerRequest, route: GatewayRoute, to response: HTTPResponseWriter) async throws {
         guard request.head.method == "POST" else {
-            return try await self.respond(response, PlainResponse.refusal(405, "Method Not Allowed\n"))
+            return try await self.respond(response, PlainResponse.error(405, "Method Not Allowed\n"))
         }
         let requests: [[UInt8]]
         do {

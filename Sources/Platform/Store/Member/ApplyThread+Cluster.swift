@@ -45,11 +45,11 @@ extension ApplyThread {
     func noteMembers(_ records: [MemberRecord]) throws(StoreError) {
         guard !records.isEmpty else { return }
         do {
-            for (id, record) in records { try self.context.book.set(record, of: id) }
+            for (id, record) in records { try self.context.memberTable.set(record, of: id) }
         } catch {
             throw StoreError(.corrupt, "a member record is corrupt", cause: error)
         }
-        self.context.peers.update(self.context.book.members)
+        self.context.peers.update(self.context.memberTable.members)
     }
 
     /// Replaces the state with a snapshot from another member.

@@ -18,7 +18,7 @@ extension ApplyThread {
         var changes: [[ChangeEvent]]?
         var revisionBefore: Int64 = 0
         var revision: Int64 = 0
-        var auth = AuthBook()
+        var auth = AuthTable()
     }
 
     /// Applies a prefix of the entries and returns its length. An auth change ends the batch, so that nobody sees later
@@ -47,9 +47,9 @@ extension ApplyThread {
         for (proposal, result) in outcome.results { proposal?.respond(.success(result)) }
         if let deliveries { self.context.hub.run(deliveries) }
         for committed in waiting.prefix(outcome.count) {
-            committed.membershipRequest?.answer.respond(.success(self.context.book.members))
+            committed.membershipRequest?.answer.respond(.success(self.context.memberTable.members))
         }
-        if self.context.book.isRemoved(self.context.id) { throw StoreError(.stopped, EtcdText.memberRemoved) }
+        if self.context.memberTable.isRemoved(self.context.id) { throw StoreError(.stopped, EtcdText.memberRemoved) }
         return outcome.count
     }
 
@@ -64,12 +64,12 @@ extension ApplyThread {
         var applier = Applier(
             space: change,
             leases: self.leases,
-            auth: self.context.auth.book,
+            auth: self.context.auth.table,
             alarms: self.alarms,
             keepsChanges: isWatched
         )
-        // The applier must hold the only reference, or each lease change would copy the book.
-        self.leases = LeaseBook()
+        // The applier must hold the only reference, or each lease change would copy the lease table.
+        self.leases = LeaseTable()
         for committed in waiting {
             self.entryUnderWay = outcome.count
             outcome.count += 1

@@ -13,7 +13,7 @@ final class ApplyThread {
     enum Item: Sendable {
         case apply([LogThread.Committed])
         /// Calls the closure with the leases once all earlier items are applied.
-        case inspectLeases(@Sendable (LeaseBook) -> Void)
+        case inspectLeases(@Sendable (LeaseTable) -> Void)
         /// Answers once the garbage of a compaction up to a revision is removed.
         case awaitSweep(through: Int64, PendingAnswer<Void>)
         /// Answers reads that must see all that was applied before.
@@ -46,7 +46,7 @@ final class ApplyThread {
         let hub: WatchHub
         let clocks: LeaseClocks
         let auth: AuthState
-        let book: MemberBook
+        let memberTable: MemberTable
         let peers: any PeerOutbox
         let numbers: ProposalNumbers
         let spaceAlarm: SpaceAlarm
@@ -55,7 +55,7 @@ final class ApplyThread {
         let quotaBytes: Int
         let checkpointBytes: Int
         let stateWrittenBytes: Int
-        /// See `MemberSurroundings`.
+        /// See `MemberDependencies`.
         let checkRoom: @Sendable () throws(StorageError) -> Void
         let logger: Logger
     }
@@ -68,12 +68,12 @@ final class ApplyThread {
     private static let retryInterval = Duration.milliseconds(500)
 
     let context: Context
-    var leases: LeaseBook
-    var alarms: AlarmBook
+    var leases: LeaseTable
+    var alarms: AlarmSet
     var sweep: Compaction?
     var sweptRevision: Int64
     var sweepWaits: [(revision: Int64, answer: PendingAnswer<Void>)] = []
-    let checkpoints: CheckpointKeeper
+    let checkpoints: Checkpointer
     /// The term for which this member has started the lease clocks.
     var clocksTerm: Term?
     /// True if work may be due before the thread's current wait ends.
@@ -101,7 +101,7 @@ final class ApplyThread {
         }
         self.applied = view.numbers.applied
         self.sweptRevision = view.numbers.sweptRevision
-        self.checkpoints = try CheckpointKeeper(
+        self.checkpoints = try Checkpointer(
             state: context.state,
             inbox: context.inbox,
             threads: context.threads,

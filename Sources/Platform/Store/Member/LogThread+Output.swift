@@ -39,7 +39,7 @@ extension LogThread {
     private func logChange(ofLeader former: NodeID?) {
         let leader = self.node.leader
         guard leader != former, !self.isAlone, let id = leader ?? former else { return }
-        let name = self.context.book.member(id)?.name ?? ""
+        let name = self.context.memberTable.member(id)?.name ?? ""
         let message: Logger.Message = leader == nil ? "lost the leader" : "elected a leader"
         self.context.logger.notice(
             message,

@@ -36,7 +36,7 @@ final class LogThread {
         let peers: any PeerOutbox
         let snapshots: SnapshotFiles
         let status: MemberStatus
-        let book: MemberBook
+        let memberTable: MemberTable
         let threads: any StoreThreads
         let clock: any MonotonicClock
         let tick: Duration

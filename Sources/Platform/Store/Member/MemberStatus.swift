@@ -35,7 +35,7 @@ final class MemberStatus: Sendable {
         var isLeader: Bool { self.role == .leader }
 
         /// The error with which a command is currently rejected, if any.
-        func refusal(of command: Command) -> StoreError? {
+        func rejection(of command: Command) -> StoreError? {
             if let failure = self.failure { return failure }
             if self.isDiskFull { return StoreError(MVCCError(.noSpace, "the disk is full")) }
             if self.isCorrupt, command.concernsKeyspace {
@@ -52,7 +52,7 @@ final class MemberStatus: Sendable {
 
     /// Rarely read status, kept apart from the values that every request reads.
     private struct Notes {
-        var alarms = AlarmBook()
+        var alarms = AlarmSet()
         var downgrade: String?
     }
 
@@ -65,7 +65,7 @@ final class MemberStatus: Sendable {
 
     var now: Values { self.values.withLock { $0 } }
     /// The alarms that are raised, of whatever member.
-    var alarms: AlarmBook { self.notes.withLock { $0.alarms } }
+    var alarms: AlarmSet { self.notes.withLock { $0.alarms } }
     /// The target version of a downgrade in progress, if any.
     var downgrade: String? { self.notes.withLock { $0.downgrade } }
 
@@ -79,7 +79,7 @@ final class MemberStatus: Sendable {
     func leads(in term: Term) -> Bool { self.values.withLock { $0.isLeader && $0.term == term } }
 
     /// The error with which a command is currently rejected, if any.
-    func refusal(of command: Command) -> StoreError? { self.values.withLock { $0.refusal(of: command) } }
+    func rejection(of command: Command) -> StoreError? { self.values.withLock { $0.rejection(of: command) } }
 
     /// Updates the values that come from the Raft node, and returns the leader of before.
     func update(_ node: RaftNode) -> NodeID? {
@@ -110,7 +110,7 @@ final class MemberStatus: Sendable {
 
     func update(isStateStalled: Bool) { self.values.withLock { $0.isStateStalled = isStateStalled } }
 
-    func update(_ alarms: AlarmBook) {
+    func update(_ alarms: AlarmSet) {
         self.notes.withLock { $0.alarms = alarms }
         self.values.withLock { values in
             values.hasSpaceAlarm = alarms.contains(.noSpace)

@@ -2,7 +2,7 @@ internal import Raft
 
 /// The pending membership changes, and the member list as of the last committed one. Used by the log thread.
 struct MembershipChanges {
-    private let book: MemberBook
+    private let memberTable: MemberTable
     private let requestTimeout: Duration
     private var members: [Etcd.Member]
     private var underWay: [UInt64: (request: MembershipRequest, deadline: Duration)] = [:]
@@ -11,10 +11,10 @@ struct MembershipChanges {
 
     var hasPostponed: Bool { !self.postponed.isEmpty }
 
-    init(book: MemberBook, requestTimeout: Duration) {
+    init(memberTable: MemberTable, requestTimeout: Duration) {
         self.requestTimeout = requestTimeout
-        self.book = book
-        self.members = book.members
+        self.memberTable = memberTable
+        self.members = memberTable.members
     }
 
     /// Proposes a change, or refuses it.
@@ -52,15 +52,15 @@ struct MembershipChanges {
     }
 
     private func situation(of node: RaftNode) -> MemberEdit.Situation {
-        let book = self.book
+        let memberTable = self.memberTable
         let lastIndex = Double(max(1, node.lastIndex.rawValue))
         let active = node.membership.all.filter { $0 == node.id || node.progress(of: $0)?.isActive == true }
         return MemberEdit.Situation(
             members: self.members,
             membership: node.membership,
-            started: Set(book.members.filter { !$0.name.isEmpty }.map { NodeID($0.id) }),
+            started: Set(memberTable.members.filter { !$0.name.isEmpty }.map { NodeID($0.id) }),
             active: Set(active),
-            isRemoved: { book.isRemoved($0) },
+            isRemoved: { memberTable.isRemoved($0) },
             share: { Double(node.progress(of: $0)?.matchIndex.rawValue ?? 0) / lastIndex }
         )
     }

@@ -11,7 +11,7 @@ struct OpenedMember {
     let hub: WatchHub
     let clocks: LeaseClocks
     let auth: AuthState
-    let book = MemberBook()
+    let memberTable = MemberTable()
     let snapshots: SnapshotFiles
     /// The connections to the other members; nil without a cluster configuration.
     let network: PeerNetwork?
@@ -28,7 +28,7 @@ struct OpenedMember {
     init(
         _ configuration: StoreMemberConfiguration,
         _ findings: ClusterDirectory.Findings?,
-        surroundings: MemberSurroundings = MemberSurroundings(),
+        dependencies: MemberDependencies = MemberDependencies(),
         logger: Logger
     ) throws {
         self.directory = try PosixDisk(path: configuration.dataDirectory)
@@ -37,13 +37,13 @@ struct OpenedMember {
             self.directory,
             configuration,
             findings: findings,
-            surroundings: surroundings,
+            dependencies: dependencies,
             logger: logger
         )
         let opened = recovered.opened
         self.identity = recovered.identity
         self.state = recovered.state
-        for (id, record) in opened.memberRecords { try self.book.set(record, of: id) }
+        for (id, record) in opened.memberRecords { try self.memberTable.set(record, of: id) }
         self.hub = WatchHub(
             currentRevision: opened.numbers.currentRevision,
             weightMax: configuration.watchWindowBytes,
@@ -55,7 +55,7 @@ struct OpenedMember {
             checkpointInterval: configuration.leaseCheckpointInterval
         )
         self.auth = AuthState(try self.state.view().auth(), configuration.auth, clock: configuration.clock)
-        self.numbers = ProposalNumbers(startingAt: surroundings.firstNumber)
+        self.numbers = ProposalNumbers(startingAt: dependencies.firstNumber)
         self.spaceAlarm = SpaceAlarm(
             member: self.identity.member,
             numbers: self.numbers,
@@ -64,7 +64,7 @@ struct OpenedMember {
         )
         self.state.damage.handle { logger.critical("database is damaged", metadata: ["error": "\($0)"]) }
         self.snapshots = try SnapshotFiles(directory: "\(configuration.dataDirectory)/snapshots", state: self.state)
-        self.network = configuration.cluster.map { [identity, book, snapshots, logInbox] cluster in
+        self.network = configuration.cluster.map { [identity, memberTable, snapshots, logInbox] cluster in
             let context = Peer.Context(
                 cluster: identity.cluster,
                 inbox: logInbox,
@@ -72,9 +72,9 @@ struct OpenedMember {
                 clock: SystemWallClock(),
                 logger: logger
             )
-            return PeerNetwork(NodeID(identity.member), tls: cluster.tls, book: book, context: context)
+            return PeerNetwork(NodeID(identity.member), tls: cluster.tls, memberTable: memberTable, context: context)
         }
-        let peers = surroundings.peers ?? self.network ?? NoPeers()
+        let peers = dependencies.peers ?? self.network ?? NoPeers()
         self.applyThread = try ApplyThread(
             ApplyThread.Context(
                 id: NodeID(self.identity.member),
@@ -84,16 +84,16 @@ struct OpenedMember {
                 hub: self.hub,
                 clocks: self.clocks,
                 auth: self.auth,
-                book: self.book,
+                memberTable: self.memberTable,
                 peers: peers,
                 numbers: self.numbers,
                 spaceAlarm: self.spaceAlarm,
                 status: self.status,
-                threads: surroundings.threads,
+                threads: dependencies.threads,
                 quotaBytes: configuration.quotaBytes,
                 checkpointBytes: configuration.checkpointBytes,
                 stateWrittenBytes: configuration.stateWrittenBytes,
-                checkRoom: surroundings.checkRoom,
+                checkRoom: dependencies.checkRoom,
                 logger: logger
             )
         )
@@ -106,18 +106,18 @@ struct OpenedMember {
             node: try opened.makeNode(self.identity, electionTicks: electionTicks),
             log: recovered.log,
             appliedIndex: opened.numbers.applied.index,
-            membershipChanges: MembershipChanges(book: self.book, requestTimeout: requestTimeout),
+            membershipChanges: MembershipChanges(memberTable: self.memberTable, requestTimeout: requestTimeout),
             context: LogThread.Context(
                 inbox: self.logInbox,
                 outbox: self.applyInbox,
                 peers: peers,
                 snapshots: self.snapshots,
                 status: self.status,
-                book: self.book,
-                threads: surroundings.threads,
+                memberTable: self.memberTable,
+                threads: dependencies.threads,
                 clock: configuration.clock,
                 tick: heartbeat,
-                entriesKeptForPeers: surroundings.entriesKeptForPeers,
+                entriesKeptForPeers: dependencies.entriesKeptForPeers,
                 electionTicks: electionTicks,
                 requestTimeout: requestTimeout,
                 logger: logger
@@ -130,18 +130,18 @@ struct OpenedMember {
         _ directory: PosixDisk,
         _ configuration: StoreMemberConfiguration,
         findings: ClusterDirectory.Findings?,
-        surroundings: MemberSurroundings,
+        dependencies: MemberDependencies,
         logger: Logger
     ) throws -> (identity: MemberIdentity, state: StateFile, log: WriteAheadLog, opened: LogAndState) {
         let settings = WriteAheadLog.Settings(segmentSize: configuration.segmentBytes)
-        let logDisk = try surroundings.logDisk ?? PosixDisk(path: "\(configuration.dataDirectory)/log")
+        let logDisk = try dependencies.logDisk ?? PosixDisk(path: "\(configuration.dataDirectory)/log")
         let state = try StateOpening(
             configuration: configuration,
             directory: directory,
             logDisk: logDisk,
             logSettings: settings,
             logger: logger
-        ).open(trustsMemory: surroundings.trustsMemory)
+        ).open(trustsMemory: dependencies.trustsMemory)
         if configuration.forcesNewCluster {
             try ForcedCluster(
                 directory: directory,

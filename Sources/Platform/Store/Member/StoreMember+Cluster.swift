@@ -19,7 +19,7 @@ extension StoreMember {
     /// Calls `respond` once a read is linearizable. It runs on one of the store's threads and must not block.
     func linearize(_ respond: @escaping @Sendable (Result<Void, StoreError>) -> Void) {
         let answer = PendingAnswer(respond)
-        if !self.logInbox.put(.read(id: self.numbers.draw(), answer)) { answer.respond(.failure(self.refusal())) }
+        if !self.logInbox.put(.read(id: self.numbers.draw(), answer)) { answer.respond(.failure(self.rejection())) }
     }
 
     /// True if a linearizable read has nothing to wait for.
@@ -39,7 +39,7 @@ extension StoreMember {
         return try await withCheckedThrowingContinuation { continuation in
             let answer = PendingAnswer<[Etcd.Member]> { continuation.resume(with: $0) }
             let request = MembershipRequest(id: id, edit: edit, answer: answer)
-            if !self.logInbox.put(.changeMembership(request)) { answer.respond(.failure(self.refusal())) }
+            if !self.logInbox.put(.changeMembership(request)) { answer.respond(.failure(self.rejection())) }
         }
     }
 
@@ -48,7 +48,7 @@ extension StoreMember {
         try await withCheckedThrowingContinuation { (continuation: CheckedContinuation<Void, any Error>) in
             let answer = PendingAnswer<Void> { continuation.resume(with: $0) }
             if !self.logInbox.put(.transferLeadership(to: target, answer)) {
-                answer.respond(.failure(self.refusal()))
+                answer.respond(.failure(self.rejection()))
             }
         }
     }
@@ -101,7 +101,7 @@ extension StoreMember {
             try Task.checkCancellation()
             do {
                 try await self.linearize()
-                guard var own = self.book.member(NodeID(self.memberID)) else { return }
+                guard var own = self.memberTable.member(NodeID(self.memberID)) else { return }
                 if own.name == name, own.clientURLs == clientURLs { return }
                 own.name = name
                 own.clientURLs = clientURLs

@@ -87,7 +87,7 @@ extension StoreMember: KeyValueStore {
         return try self.view().currentRevision
     }
 
-    package var writeObstacle: String? {
+    package var writeBlocker: String? {
         if self.status.isDiskFull { return "the disk is full: writes are blocked until space is freed" }
         // A damaged value stops nobody from writing.
         return self.status.alarms.all.first.map { "the alarm \($0.kind.name) is raised: writes are refused" }

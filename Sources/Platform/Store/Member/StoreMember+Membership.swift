@@ -5,7 +5,7 @@ internal import Synchronization
 // The membership as the process that embeds a member sees and changes it. Changes are passed on to the leader.
 extension StoreMember {
     /// The members as far as this one has applied the log, by ascending ID.
-    package var members: [Etcd.Member] { self.book.members }
+    package var members: [Etcd.Member] { self.memberTable.members }
 
     /// True while this member is the Raft leader and can act as one. In a multi-member cluster, a member that is
     /// stalled by a full disk drops all messages, so it would not learn that the others have elected a new leader.
@@ -30,7 +30,7 @@ extension StoreMember {
     /// `learnerNotReady` until it has caught up.
     package func becomeVoter(peerURLs: [String]) async throws {
         try await self.linearize()
-        guard let own = self.book.member(NodeID(self.memberID)) else { return }
+        guard let own = self.memberTable.member(NodeID(self.memberID)) else { return }
         let service = EtcdClusterService(member: self)
         if own.peerURLs != peerURLs {
             let request = Etcd.MemberUpdateRequest {

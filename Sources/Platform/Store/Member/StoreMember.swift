@@ -23,7 +23,7 @@ package final class StoreMember: Sendable {
     let status: MemberStatus
     let applyInbox: Mailbox<ApplyThread.Item>
     let logInbox: Mailbox<LogThread.Item>
-    let book: MemberBook
+    let memberTable: MemberTable
     let snapshots: SnapshotFiles
     let network: PeerNetwork?
     let numbers: ProposalNumbers
@@ -87,7 +87,7 @@ package final class StoreMember: Sendable {
 
     /// Adds advice to the error if the member has peers but no cluster configuration.
     private func loneliness(_ error: StoreError) -> StoreError {
-        let count = self.book.members.count
+        let count = self.memberTable.members.count
         guard count > 1 else { return error }
         var explained = StoreError(.unavailable, "this is one of \(count) members, but was started alone")
         explained.advice = "name them with --initial-cluster, or go on without them by --force-new-cluster"
@@ -140,7 +140,7 @@ package final class StoreMember: Sendable {
         self.applyInbox = opened.applyInbox
         self.logInbox = opened.logInbox
         self.end = opened.end
-        self.book = opened.book
+        self.memberTable = opened.memberTable
         self.snapshots = opened.snapshots
         self.network = opened.network
         self.numbers = opened.numbers
@@ -165,10 +165,10 @@ package final class StoreMember: Sendable {
     /// The active alarms, plus this member's local ones while they apply: `NOSPACE` while its disk is full, and
     /// `CORRUPT` while some of its present values are damaged, which does not block writes.
     var alarms: [Alarm] {
-        var book = self.status.alarms
-        if self.status.isDiskFull { _ = book.apply(.activate(Alarm(.noSpace, of: self.memberID))) }
-        if !self.state.damagedKeys().isEmpty { _ = book.apply(.activate(Alarm(.corrupt, of: self.memberID))) }
-        return book.all
+        var alarms = self.status.alarms
+        if self.status.isDiskFull { _ = alarms.apply(.activate(Alarm(.noSpace, of: self.memberID))) }
+        if !self.state.damagedKeys().isEmpty { _ = alarms.apply(.activate(Alarm(.corrupt, of: self.memberID))) }
+        return alarms.all
     }
 
     /// The keys whose present value this member has found damaged, sorted. Writing or deleting a key repairs it.
@@ -200,9 +200,9 @@ package final class StoreMember: Sendable {
         onlyIn term: Term? = nil,
         _ respond: @escaping @Sendable (Result<CommandResult, StoreError>) -> Void
     ) throws(StoreError) {
-        if let refusal = self.status.refusal(of: command) {
-            if refusal.code == .noSpace, self.status.isFull { self.spaceAlarm.raise() }
-            throw refusal
+        if let rejection = self.status.rejection(of: command) {
+            if rejection.code == .noSpace, self.status.isFull { self.spaceAlarm.raise() }
+            throw rejection
         }
         let proposal = Proposal(id: self.numbers.draw(), command: command, onlyIn: term) { answer in
             if case .failure = answer { self.status.metrics.proposalsFailed.add(1, ordering: .relaxed) }
@@ -214,13 +214,13 @@ package final class StoreMember: Sendable {
             throw StoreError(.requestTooLarge, EtcdText.requestTooLarge)
         }
         if !self.logInbox.put(.propose(proposal), limit: self.waitingWritesMax) {
-            proposal.respond(.failure(self.refusal()))
+            proposal.respond(.failure(self.rejection()))
         }
     }
 
-    /// Converts a result that is a refusal into an error.
+    /// Converts a result that is a denial into an error.
     private func refusing(_ answer: Result<CommandResult, StoreError>) -> Result<CommandResult, StoreError> {
-        if case .success(.authRefused(let refusal)) = answer { return .failure(StoreError(refusal)) }
+        if case .success(.authRefused(let denial)) = answer { return .failure(StoreError(denial)) }
         guard case .success(.refused(let error)) = answer else { return answer }
         do throws(StoreError) {
             let compactRevision = error.code == .compacted ? try self.view().compactRevision : 0
@@ -230,7 +230,7 @@ package final class StoreMember: Sendable {
         }
     }
 
-    func refusal() -> StoreError {
+    func rejection() -> StoreError {
         self.status.failure ?? StoreError(.tooManyRequests, EtcdText.tooManyRequests)
     }
 
@@ -252,13 +252,13 @@ package final class StoreMember: Sendable {
         try await withCheckedThrowingContinuation { (continuation: CheckedContinuation<Void, any Error>) in
             let answer = PendingAnswer<Void> { continuation.resume(with: $0) }
             if !self.applyInbox.put(.awaitSweep(through: revision, answer)) {
-                answer.respond(.failure(self.refusal()))
+                answer.respond(.failure(self.rejection()))
             }
         }
     }
 
     /// The leases as they are after all that is applied by now.
-    func leases() async throws -> LeaseBook {
+    func leases() async throws -> LeaseTable {
         try await withCheckedThrowingContinuation { continuation in
             if !self.applyInbox.put(.inspectLeases { continuation.resume(returning: $0) }) {
                 continuation.resume(throwing: StoreError(.stopped, EtcdText.stopped))

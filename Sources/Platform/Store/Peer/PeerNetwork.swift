@@ -16,19 +16,19 @@ final class PeerNetwork: PeerOutbox {
     private let id: NodeID
     private let tls: TLSClientConfiguration?
     private let context: Peer.Context
-    private let book: MemberBook
+    private let memberTable: MemberTable
     private let state: Mutex<State>
     private let arrivals: AsyncStream<Peer>
 
-    init(_ id: NodeID, tls: TLSClientConfiguration?, book: MemberBook, context: Peer.Context) {
+    init(_ id: NodeID, tls: TLSClientConfiguration?, memberTable: MemberTable, context: Peer.Context) {
         self.id = id
         self.tls = tls
-        self.book = book
+        self.memberTable = memberTable
         self.context = context
         let (stream, continuation) = AsyncStream<Peer>.makeStream()
         self.arrivals = stream
         self.state = Mutex(State(arrivals: continuation))
-        self.update(book.members)
+        self.update(memberTable.members)
     }
 
     func send(_ messages: [RaftMessage]) {
@@ -44,7 +44,7 @@ final class PeerNetwork: PeerOutbox {
         }
     }
 
-    func isRemoved(_ id: NodeID) -> Bool { self.book.isRemoved(id) }
+    func isRemoved(_ id: NodeID) -> Bool { self.memberTable.isRemoved(id) }
 
     func update(_ members: [Etcd.Member]) {
         var present: Set<NodeID> = []

@@ -10,7 +10,7 @@ struct PeerService: Sendable {
 
     func register(on router: GRPCRouter) {
         router.registerClientStreaming(StorePeer.PeerService.raft) { batches, context in
-            guard self.isOwnCluster(context) else { throw try await self.refusal(of: batches) }
+            guard self.isOwnCluster(context) else { throw try await self.rejection(of: batches) }
             return try await self.receive(batches)
         }
         router.registerClientStreaming(StorePeer.PeerService.snapshot) { chunks, context in
@@ -20,7 +20,7 @@ struct PeerService: Sendable {
         router.register(StorePeer.PeerService.members) { _, _ in
             Etcd.MemberListResponse { response in
                 response.header = self.member.header()
-                response.members = self.member.book.members
+                response.members = self.member.memberTable.members
             }
         }
         self.registerLeaderCalls(on: router)
@@ -63,8 +63,9 @@ struct PeerService: Sendable {
 
     /// Returns the error for messages from another cluster. A member that was left behind when this cluster was forced
     /// still has the former ID. It must learn of its removal, or it could go on with others that were left behind.
-    private func refusal(of batches: RPCReader<StorePeer.RaftBatch>) async throws -> any Error {
-        guard let first = try await batches.next()?.messages.first, self.member.book.isRemoved(NodeID(first.from))
+    private func rejection(of batches: RPCReader<StorePeer.RaftBatch>) async throws -> any Error {
+        guard let first = try await batches.next()?.messages.first,
+            self.member.memberTable.isRemoved(NodeID(first.from))
         else {
             return StoreError(.clusterMismatch, EtcdText.clusterMismatch)
         }
@@ -78,7 +79,7 @@ struct PeerService: Sendable {
                     throw GRPCStatus(.invalidArgument, "invalid Raft message")
                 }
                 // A member that missed its own removal learns of it here, and stops.
-                guard !self.member.book.isRemoved(message.from) else {
+                guard !self.member.memberTable.isRemoved(message.from) else {
                     throw GRPCStatus(.failedPrecondition, EtcdText.memberRemoved)
                 }
                 guard self.member.receive(message) else { throw StoreError(.stopped, EtcdText.stopped) }

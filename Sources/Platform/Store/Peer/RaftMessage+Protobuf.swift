@@ -17,17 +17,17 @@ extension StorePeer.RaftMessage {
 
     private mutating func setElection(_ body: RaftMessage.Body) {
         switch body {
-        case .voteRequest(let lastIndex, let lastTerm, let isTrial, let isForced):
+        case .voteRequest(let lastIndex, let lastTerm, let isPreVote, let isForced):
             self.voteRequest = StorePeer.VoteRequest { request in
                 request.lastIndex = lastIndex.rawValue
                 request.lastTerm = lastTerm.rawValue
-                request.trial = isTrial
+                request.preVote = isPreVote
                 request.transfer = isForced
             }
-        case .voteResponse(let granted, let isTrial):
+        case .voteResponse(let granted, let isPreVote):
             self.voteResponse = StorePeer.VoteResponse { response in
                 response.granted = granted
-                response.trial = isTrial
+                response.preVote = isPreVote
             }
         default:
             self.timeoutNow = StorePeer.TimeoutNow()
@@ -151,11 +151,11 @@ extension RaftMessage.Body {
             self = .voteRequest(
                 lastIndex: LogIndex(request.lastIndex),
                 lastTerm: Term(request.lastTerm),
-                isTrial: request.trial,
+                isPreVote: request.preVote,
                 isForced: request.transfer
             )
         } else if let response = message.voteResponse {
-            self = .voteResponse(granted: response.granted, isTrial: response.trial)
+            self = .voteResponse(granted: response.granted, isPreVote: response.preVote)
         } else if let snapshot = message.snapshot {
             guard !snapshotPath.isEmpty, let membership = Membership(encoded: snapshot.membership) else { return nil }
             self = .snapshot(

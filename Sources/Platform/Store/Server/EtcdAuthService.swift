@@ -23,11 +23,11 @@ struct EtcdAuthService: Sendable {
             return Etcd.AuthDisableResponse { $0.header = self.member.header() }
         }
         router.register(Etcd.AuthService.authStatus) { _, context in
-            let book = try await self.bookForRoot(context)
+            let table = try await self.tableForRoot(context)
             return Etcd.AuthStatusResponse { response in
                 response.header = self.member.header()
-                response.enabled = book.isEnabled
-                response.authRevision = book.revision
+                response.enabled = table.isEnabled
+                response.authRevision = table.revision
             }
         }
         router.register(Etcd.AuthService.authenticate) { request, _ in try await self.authenticate(request) }
@@ -42,10 +42,10 @@ struct EtcdAuthService: Sendable {
         }
         router.register(Etcd.AuthService.userGet) { request, context in try await self.user(request.name, context) }
         router.register(Etcd.AuthService.userList) { _, context in
-            let book = try await self.bookForRoot(context)
+            let table = try await self.tableForRoot(context)
             return Etcd.AuthUserListResponse { response in
                 response.header = self.member.header()
-                response.users = book.userNames
+                response.users = table.userNames
             }
         }
         router.register(Etcd.AuthService.userDelete) { request, context in
@@ -76,10 +76,10 @@ struct EtcdAuthService: Sendable {
         }
         router.register(Etcd.AuthService.roleGet) { request, context in try await self.role(request.role, context) }
         router.register(Etcd.AuthService.roleList) { _, context in
-            let book = try await self.bookForRoot(context)
+            let table = try await self.tableForRoot(context)
             return Etcd.AuthRoleListResponse { response in
                 response.header = self.member.header()
-                response.roles = book.roleNames
+                response.roles = table.roleNames
             }
         }
         router.register(Etcd.AuthService.roleDelete) { request, context in
@@ -87,7 +87,7 @@ struct EtcdAuthService: Sendable {
             return Etcd.AuthRoleDeleteResponse { $0.header = self.member.header() }
         }
         router.register(Etcd.AuthService.roleGrantPermission) { request, context in
-            guard request.hasPerm else { throw StoreError(AuthRefusal.permissionNotGiven) }
+            guard request.hasPerm else { throw StoreError(AuthError.permissionNotGiven) }
             let permission = try AuthPermission(request.perm)
             try await self.change(.grantPermission(role: request.name, permission), context)
             return Etcd.AuthRoleGrantPermissionResponse { $0.header = self.member.header() }
@@ -107,7 +107,7 @@ struct EtcdAuthService: Sendable {
 
     private func add(_ request: Etcd.AuthUserAddRequest, _ context: RPCContext) async throws {
         try await self.member.requireRoot(context)
-        guard !request.name.isEmpty else { throw StoreError(AuthRefusal.userEmpty) }
+        guard !request.name.isEmpty else { throw StoreError(AuthError.userEmpty) }
         let hasNoPassword = request.options.noPassword
         let hash = hasNoPassword ? [] : try await self.passwords.hash(request.password)
         let added = AuthChange.addUser(name: request.name, passwordHash: hash, hasNoPassword: hasNoPassword)
@@ -117,19 +117,19 @@ struct EtcdAuthService: Sendable {
     // MARK: Questions
 
     /// Returns the users and roles after a linearizable read. The caller must be root.
-    private func bookForRoot(_ context: RPCContext) async throws -> AuthBook {
+    private func tableForRoot(_ context: RPCContext) async throws -> AuthTable {
         try await self.member.linearize()
         try await self.member.requireRoot(context)
-        return self.member.auth.book
+        return self.member.auth.table
     }
 
     /// Returns a user. Callers other than root may read only their own.
     private func user(_ name: String, _ context: RPCContext) async throws -> Etcd.AuthUserGetResponse {
         try await self.member.linearize()
-        let book = self.member.auth.book
+        let table = self.member.auth.table
         let asking = try await self.member.identify(context)?.user
         if asking != name || name.isEmpty { try await self.member.requireRoot(context) }
-        guard let user = book.user(name) else { throw StoreError(AuthRefusal.userNotFound) }
+        guard let user = table.user(name) else { throw StoreError(AuthError.userNotFound) }
         return Etcd.AuthUserGetResponse { response in
             response.header = self.member.header()
             response.roles = user.roles
@@ -139,11 +139,11 @@ struct EtcdAuthService: Sendable {
     /// Returns a role. Callers other than root may read only the roles that they have.
     private func role(_ name: String, _ context: RPCContext) async throws -> Etcd.AuthRoleGetResponse {
         try await self.member.linearize()
-        let book = self.member.auth.book
+        let table = self.member.auth.table
         let asking = try await self.member.identify(context)?.user
-        let isOwn = asking.flatMap { book.user($0) }?.roles.contains(name) == true
+        let isOwn = asking.flatMap { table.user($0) }?.roles.contains(name) == true
         if !isOwn { try await self.member.requireRoot(context) }
-        guard let role = book.role(name) else { throw StoreError(AuthRefusal.roleNotFound) }
+        guard let role = table.role(name) else { throw StoreError(AuthError.roleNotFound) }
         let all = AuthPermission(.readWrite, key: [], rangeEnd: [0])
         return Etcd.AuthRoleGetResponse { response in
             response.header = self.member.header()
@@ -155,24 +155,24 @@ struct EtcdAuthService: Sendable {
     // MARK: Passwords
 
     private func authenticate(_ request: Etcd.AuthenticateRequest) async throws -> Etcd.AuthenticateResponse {
-        guard self.member.auth.isEnabled else { throw StoreError(AuthRefusal.notEnabled) }
+        guard self.member.auth.isEnabled else { throw StoreError(AuthError.notEnabled) }
         // An old password must not work on a member that has not applied the change yet.
         try await self.member.linearize()
         var matched: [UInt8]?
         var attempts = AuthAttempts()
         while true {
-            let book = self.member.auth.book
-            guard let user = book.user(request.name), !user.hasNoPassword else {
-                throw StoreError(AuthRefusal.authenticationFailed)
+            let table = self.member.auth.table
+            guard let user = table.user(request.name), !user.hasNoPassword else {
+                throw StoreError(AuthError.authenticationFailed)
             }
             if matched != user.passwordHash {
                 guard try await self.passwords.matches(request.password, user.passwordHash) else {
-                    throw StoreError(AuthRefusal.authenticationFailed)
+                    throw StoreError(AuthError.authenticationFailed)
                 }
                 matched = user.passwordHash
             }
             do {
-                let token = try await self.token(AuthStamp(user: user.name, revision: book.revision))
+                let token = try await self.token(AuthStamp(user: user.name, revision: table.revision))
                 return Etcd.AuthenticateResponse { response in
                     response.header = self.member.header()
                     response.token = token

@@ -34,7 +34,7 @@ struct EtcdClusterService: Sendable {
         if request.linearizable { try await self.member.linearize() }
         return Etcd.MemberListResponse { response in
             response.header = self.member.headerWithoutRevision()
-            response.members = self.member.book.members
+            response.members = self.member.memberTable.members
         }
     }
 

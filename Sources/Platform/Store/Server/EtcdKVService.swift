@@ -29,8 +29,8 @@ struct EtcdKVService: Sendable {
     private func answer(_ query: RangeQuery, _ call: GRPCDirectCall) throws {
         let isQuick = if case .single = query.range.end { true } else { false }
         try self.read(call, isSerializable: query.isSerializable, isQuick: isQuick) {
-            try self.member.reading(call.context) { book, stamp throws(AuthRefusal) in
-                try book.requireReading(query.range, stamp)
+            try self.member.reading(call.context) { table, stamp throws(AuthError) in
+                try table.requireReading(query.range, stamp)
             } _: {
                 try self.member.answer(to: query)
             }
@@ -46,8 +46,8 @@ struct EtcdKVService: Sendable {
 
     private func answer(_ transaction: Transaction, _ call: GRPCDirectCall) throws {
         try self.read(call, isSerializable: transaction.isSerializable, isQuick: false) {
-            let result = try self.member.reading(call.context) { book, stamp throws(AuthRefusal) in
-                try book.require(transaction, stamp, leases: LeaseBook())
+            let result = try self.member.reading(call.context) { table, stamp throws(AuthError) in
+                try table.require(transaction, stamp, leases: LeaseTable())
             } _: {
                 try StoreMember.evaluate(self.member.view()) { view throws(MVCCError) in
                     try view.readOnly(transaction)

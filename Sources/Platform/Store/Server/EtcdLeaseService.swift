@@ -94,8 +94,8 @@ struct EtcdLeaseService: Sendable {
     private func requireReading(_ keys: [[UInt8]], _ context: RPCContext) async throws {
         guard self.member.auth.isEnabled, !keys.isEmpty else { return }
         _ = try await self.member.identify(context)
-        try self.member.reading(context) { book, stamp throws(AuthRefusal) in
-            for key in keys { try book.requireReading(KeyRange(key: key), stamp) }
+        try self.member.reading(context) { table, stamp throws(AuthError) in
+            for key in keys { try table.requireReading(KeyRange(key: key), stamp) }
         } _: {
         }
     }

@@ -94,7 +94,7 @@ struct EtcdMaintenanceService: Sendable {
     private func moveLeader(_ request: Etcd.MoveLeaderRequest) async throws -> Etcd.MoveLeaderResponse {
         let target = NodeID(request.targetID)
         guard self.member.status.now.isLeader else { throw StoreError(.notLeader, EtcdText.notLeader) }
-        guard let known = self.member.book.member(target), !known.isLearner else {
+        guard let known = self.member.memberTable.member(target), !known.isLearner else {
             throw StoreError(.badTransferee, EtcdText.badTransferee)
         }
         try await self.member.transferLeadership(to: target)

@@ -41,8 +41,8 @@ final class EtcdWatchStream: Sendable {
     /// Creates a watch and confirms it to the client. Returns the closure that delivers its events; nil if refused.
     func create(_ request: Etcd.WatchCreateRequest) async throws -> (@Sendable () async throws -> Void)? {
         let range = KeyRange(key: request.key.isEmpty ? [0] : request.key, rangeEnd: request.rangeEnd)
-        if let refusal = await self.refusal(of: range) {
-            try await self.refuse(refusal)
+        if let denial = await self.denial(of: range) {
+            try await self.refuse(denial)
             return nil
         }
         guard !range.isEmpty else {
@@ -113,17 +113,17 @@ final class EtcdWatchStream: Sendable {
 
     /// The authorization error for watching a range, in etcd's wording; nil if permitted. Checked once: an established
     /// watch continues.
-    private func refusal(of range: KeyRange) async -> String? {
+    private func denial(of range: KeyRange) async -> String? {
         guard self.member.auth.isEnabled else { return nil }
         do {
             _ = try await self.member.identify(self.context)
-            try self.member.reading(self.context) { book, stamp throws(AuthRefusal) in
-                try book.requireReading(range, stamp)
+            try self.member.reading(self.context) { table, stamp throws(AuthError) in
+                try table.requireReading(range, stamp)
             } _: {
             }
             return nil
         } catch {
-            let status = (error as? StoreError ?? StoreError(AuthRefusal.permissionDenied)).grpcStatus
+            let status = (error as? StoreError ?? StoreError(AuthError.permissionDenied)).grpcStatus
             // Go's names of the codes begin with a capital letter.
             let code = String(describing: status.code)
             return "rpc error: code = \(code.prefix(1).uppercased())\(code.dropFirst()) desc = \(status.message)"

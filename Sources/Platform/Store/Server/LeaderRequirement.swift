@@ -18,7 +18,7 @@ struct LeaderRequirement: Sendable {
     }
 
     /// The no-leader error for such a request.
-    static var refusal: StoreError { StoreError(.unavailable, EtcdText.noLeader) }
+    static var error: StoreError { StoreError(.unavailable, EtcdText.noLeader) }
 
     /// Runs a stream's handler; ends it if the client wants a leader and that is lost.
     func run(_ context: RPCContext, _ body: @escaping @Sendable () async throws -> Void) async throws {

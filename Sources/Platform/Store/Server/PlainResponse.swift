@@ -9,14 +9,14 @@ struct PlainResponse: Sendable {
     var body: String
     var others: HTTPHeaders = [:]
 
-    /// A refusal of the method, which says what is allowed.
+    /// A rejection of the method, which says what is allowed.
     static var methodNotAllowed: PlainResponse {
-        var response = PlainResponse.refusal(405, "Method Not Allowed\n")
+        var response = PlainResponse.error(405, "Method Not Allowed\n")
         response.others.append("allow", "GET")
         return response
     }
 
-    static func refusal(_ status: Int, _ text: String) -> PlainResponse {
+    static func error(_ status: Int, _ text: String) -> PlainResponse {
         var response = PlainResponse(status: status, type: Self.text, body: text)
         response.others.append("x-content-type-options", "nosniff")
         return response

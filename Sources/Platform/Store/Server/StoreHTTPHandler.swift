@@ -18,7 +18,7 @@ struct StoreHTTPHandler: HTTPHandler {
     func handle(_ request: HTTPServerRequest, _ response: HTTPResponseWriter) async {
         if request.head.headers.first("content-type")?.hasPrefix("application/grpc") == true {
             guard !self.requirement.refuses(request) else {
-                return await self.router.refuse(response, with: LeaderRequirement.refusal)
+                return await self.router.refuse(response, with: LeaderRequirement.error)
             }
             return await self.router.handle(request, response)
         }
@@ -52,7 +52,7 @@ struct StoreHTTPHandler: HTTPHandler {
                 return PlainResponse(status: 503, type: PlainResponse.text, body: "\(error)\n")
             }
         default:
-            return .refusal(404, target.path.hasPrefix("/v3") ? "Not Found\n" : "404 page not found\n")
+            return .error(404, target.path.hasPrefix("/v3") ? "Not Found\n" : "404 page not found\n")
         }
     }
 

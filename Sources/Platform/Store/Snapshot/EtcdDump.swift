@@ -70,10 +70,10 @@ struct EtcdDump {
     }
 
     private func writeAuth(to sink: some EtcdBucketSink) throws {
-        let book = try self.view.auth()
-        try sink.put(EtcdBucket.authEnabled, [book.isEnabled ? 1 : 0])
+        let table = try self.view.auth()
+        try sink.put(EtcdBucket.authEnabled, [table.isEnabled ? 1 : 0])
         var revision: [UInt8] = []
-        revision.append(bigEndian: book.revision)
+        revision.append(bigEndian: table.revision)
         try sink.put(EtcdBucket.authRevision, revision)
     }
 

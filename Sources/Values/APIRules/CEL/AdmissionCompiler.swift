@@ -3,10 +3,10 @@ package import CEL
 /// Compiles the expressions of one policy, or of the match conditions of one webhook.
 package struct AdmissionCompiler: Sendable {
     /// A CEL compilation error, in Kubernetes' wording.
-    package struct Fault: Error, Equatable {
+    package struct CompileError: Error, Equatable {
         package var text: String
         /// The compiler's own error text; nil if the expression compiled.
-        package var complaint: String?
+        package var diagnostics: String?
     }
 
     private let environment: CELEnvironment
@@ -28,27 +28,27 @@ package struct AdmissionCompiler: Sendable {
     }
 
     /// Compiles a match condition or a validation, which must return a Boolean.
-    package func condition(_ text: String) throws(Fault) -> CELProgram {
+    package func condition(_ text: String) throws(CompileError) -> CELProgram {
         try self.compile(text, environment: self.environment, results: [.bool])
     }
 
     /// Compiles a message expression, which must return a string.
-    package func message(_ text: String) throws(Fault) -> CELProgram {
+    package func message(_ text: String) throws(CompileError) -> CELProgram {
         try self.compile(text, environment: self.messageEnvironment, results: [.string])
     }
 
     /// Compiles an audit annotation, which must return a string or null.
-    package func annotation(_ text: String) throws(Fault) -> CELProgram {
+    package func annotation(_ text: String) throws(CompileError) -> CELProgram {
         try self.compile(text, environment: self.environment, results: [.string, .null])
     }
 
     /// Compiles a mutation that returns a partial object.
-    package func applyConfiguration(_ text: String) throws(Fault) -> CELProgram {
+    package func applyConfiguration(_ text: String) throws(CompileError) -> CELProgram {
         try self.compile(text, environment: self.environment.mutating, results: [.object(CELObjectType("Object", [:]))])
     }
 
     /// Compiles a mutation that returns the operations of a JSON patch.
-    package func jsonPatch(_ text: String) throws(Fault) -> CELProgram {
+    package func jsonPatch(_ text: String) throws(CompileError) -> CELProgram {
         try self.compile(
             text,
             environment: self.environment.mutating,
@@ -57,14 +57,14 @@ package struct AdmissionCompiler: Sendable {
     }
 
     /// Compiles an expression of any result type.
-    package func any(_ text: String) throws(Fault) -> CELProgram {
+    package func any(_ text: String) throws(CompileError) -> CELProgram {
         try self.compile(text, environment: self.environment, results: [])
     }
 
     /// Compiles a variable and declares it for later expressions. If it fails to compile, it is still declared, as
     /// `dyn`.
-    package mutating func variable(_ name: String, _ text: String) throws(Fault) -> CELProgram {
-        do throws(Fault) {
+    package mutating func variable(_ name: String, _ text: String) throws(CompileError) -> CELProgram {
+        do throws(CompileError) {
             let program = try self.any(text)
             self.variables?[name] = program.type
             return program
@@ -78,7 +78,7 @@ package struct AdmissionCompiler: Sendable {
         _ text: String,
         environment: CELEnvironment,
         results: [CELType]
-    ) throws(Fault) -> CELProgram {
+    ) throws(CompileError) -> CELProgram {
         var environment = environment
         if let variables {
             environment.variables["variables"] = .object(CELObjectType("kubernetes.variables", variables))
@@ -87,11 +87,11 @@ package struct AdmissionCompiler: Sendable {
         do throws(CELCompileError) {
             program = try CELProgram(text, environment: environment)
         } catch {
-            throw Fault(text: "compilation failed: \(error)", complaint: error.description)
+            throw CompileError(text: "compilation failed: \(error)", diagnostics: error.description)
         }
         guard !results.isEmpty, !results.contains(program.type) else { return program }
         let wanted =
             results.count == 1 ? "\(results[0])" : "one of [\(results.map(\.description).joined(separator: " "))]"
-        throw Fault(text: "must evaluate to \(wanted) but got \(program.type)")
+        throw CompileError(text: "must evaluate to \(wanted) but got \(program.type)")
     }
 }

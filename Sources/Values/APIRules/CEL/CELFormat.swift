@@ -22,7 +22,7 @@ struct CELFormat: CELObject {
         case "dns1123SubdomainPrefix": NameRules.dnsSubdomain(Self.completed(text))
         case "dns1035LabelPrefix": NameRules.dns1035Label(Self.completed(text))
         case "labelValue": NameRules.labelValue(text)
-        case "uri": CELURL.complaint(text).map { [$0] } ?? []
+        case "uri": CELURL.problem(text).map { [$0] } ?? []
         case "uuid": Self.matches(text, Self.uuid) ? [] : ["does not match the UUID format"]
         case "byte": Self.matches(text, Self.base64) ? [] : ["invalid base64"]
         case "date": CELTimestamp("\(text)T00:00:00Z") == nil ? ["invalid date"] : []

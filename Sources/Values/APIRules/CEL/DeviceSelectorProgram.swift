@@ -5,7 +5,7 @@ internal import Wire
 /// A compiled CEL selector of devices.
 package struct DeviceSelectorProgram: Sendable {
     /// An error of compilation or evaluation, in Kubernetes' wording.
-    package struct Fault: Error, Equatable {
+    package struct SelectorError: Error, Equatable {
         package var text: String
     }
 
@@ -46,20 +46,21 @@ package struct DeviceSelectorProgram: Sendable {
         self.program.estimatedCost(in: Self.environment, bounds: Self.bounds) > CELProgram.callCostLimit
     }
 
-    package init(_ expression: String) throws(Fault) {
+    package init(_ expression: String) throws(SelectorError) {
         do throws(CELCompileError) {
             self.program = try CELProgram(expression, environment: Self.environment)
         } catch {
-            throw Fault(text: "compilation failed: \(error)")
+            throw SelectorError(text: "compilation failed: \(error)")
         }
         guard self.program.type == .bool || self.program.type == .dyn else {
-            throw Fault(text: "must evaluate to bool or the unknown type, not \(self.program.type)")
+            throw SelectorError(text: "must evaluate to bool or the unknown type, not \(self.program.type)")
         }
     }
 
     /// Evaluates the selector for a device, within the cost limit of one call.
     /// - Parameter cost: receives the CEL cost of the evaluation, even if it fails.
-    package func matches(_ device: ResourceV1.Device, driver: String, cost: inout UInt64) throws(Fault) -> Bool {
+    package func matches(_ device: ResourceV1.Device, driver: String, cost: inout UInt64) throws(SelectorError) -> Bool
+    {
         let capacity = device.capacity.mapValues { CELValue.object(CELQuantity(quantity: $0.value.amount)) }
         let input = CELMap([
             ("driver", .string(driver)),
@@ -72,8 +73,8 @@ package struct DeviceSelectorProgram: Sendable {
         switch outcome.result {
         case .success(.bool(let isMatch)): return isMatch
         case .success(let other):
-            throw Fault(text: "CEL result of type \(other.typeName) could not be converted to bool")
-        case .failure(let error): throw Fault(text: "\(error)")
+            throw SelectorError(text: "CEL result of type \(other.typeName) could not be converted to bool")
+        case .failure(let error): throw SelectorError(text: "\(error)")
         }
     }
 

@@ -5,7 +5,7 @@ internal import KubernetesAPI
 /// Applies the result of a MutatingAdmissionPolicy's expression to an object (KEP-3962).
 package enum PolicyPatch {
     /// The reason why a mutation cannot be applied, in Kubernetes' wording.
-    package struct Fault: Error, Equatable {
+    package struct PatchError: Error, Equatable {
         package var text: String
     }
 
@@ -24,19 +24,20 @@ package enum PolicyPatch {
     }
 
     /// Merges an `Object{…}` into an object, as server-side apply does, but without field managers.
-    package static func merge<Schema>(_ value: CELValue, into object: JSONTree<Schema>) throws(Fault) -> JSONValue {
+    package static func merge<Schema>(_ value: CELValue, into object: JSONTree<Schema>) throws(PatchError) -> JSONValue
+    {
         var reader = PolicyValueReader()
         var members = try reader.json(value).object ?? JSONObject()
         members.remove(["apiVersion", "kind"])
         let config = JSONTree(.object(members), object.schema)
         if let text = FieldValidation.text(of: config) {
-            throw Fault(text: "error applying patch: failed to convert patch object to typed object: \(text)")
+            throw PatchError(text: "error applying patch: failed to convert patch object to typed object: \(text)")
         }
         // Such a value would be replaced as a whole, which silently drops what the client wrote there.
         let atomic = Self.atomicPaths(in: config, at: "")
         guard atomic.isEmpty else {
             let text = "may not mutate atomic arrays, maps or structs: \(atomic.joined(separator: ", "))"
-            throw Fault(text: "error applying patch: invalid ApplyConfiguration: \(text)")
+            throw PatchError(text: "error applying patch: invalid ApplyConfiguration: \(text)")
         }
         return object.merging(config).value
     }
@@ -53,24 +54,24 @@ package enum PolicyPatch {
     }
 
     /// Applies a list of `JSONPatch{…}`. If a `test` among them fails, the object stays as it is.
-    package static func apply(_ value: CELValue, to object: JSONValue) throws(Fault) -> JSONValue {
+    package static func apply(_ value: CELValue, to object: JSONValue) throws(PatchError) -> JSONValue {
         var reader = PolicyValueReader()
         var patcher = JSONPatcher(document: object)
         for element in try reader.json(value).array ?? [] {
             let name = element["op"]?.string ?? ""
             let path = element["path"]?.string ?? ""
             guard let kind = JSONPatchOperation.Kind(rawValue: name) else {
-                throw Fault(text: "JSON Patch: Unexpected kind: \(name)")
+                throw PatchError(text: "JSON Patch: Unexpected kind: \(name)")
             }
             do throws(StatusError) {
                 try patcher.apply(try JSONPatchOperation(element.object ?? JSONObject()))
             } catch {
-                guard error == Patch.unprocessable else { throw Fault(text: "JSON Patch: \(error.message)") }
+                guard error == Patch.unprocessable else { throw PatchError(text: "JSON Patch: \(error.message)") }
                 var pointer = JSONPointer(path)
                 let key = pointer?.tokens.popLast() ?? ""
                 let parent = pointer.flatMap { patcher.value(at: $0) }
                 if kind == .test, parent != nil { return object }
-                throw Fault(text: "JSON Patch: " + Self.complaint(kind, path: path, key: key, parent: parent))
+                throw PatchError(text: "JSON Patch: " + Self.errorText(kind, path: path, key: key, parent: parent))
             }
         }
         return patcher.document
@@ -78,7 +79,7 @@ package enum PolicyPatch {
 
     /// Says why an operation does not fit.
     /// - Parameter parent: the value in which the last part of the path, `key`, was looked up.
-    private static func complaint(_ kind: JSONPatchOperation.Kind, path: String, key: String, parent: JSONValue?)
+    private static func errorText(_ kind: JSONPatchOperation.Kind, path: String, key: String, parent: JSONValue?)
         -> String
     {
         let inside = "error in \(kind) for path: '\(path)'"

@@ -59,12 +59,12 @@ package struct PolicyTypeCheck: Sendable {
             for (name, text) in [
                 ("expression", validation.expression), ("messageExpression", validation.messageExpression),
             ] where !text.isEmpty {
-                let complaints = targets.compactMap { Self.complaint(text, policy: policy, target: $0, params: params) }
-                guard !complaints.isEmpty else { continue }
+                let texts = targets.compactMap { Self.warning(text, policy: policy, target: $0, params: params) }
+                guard !texts.isEmpty else { continue }
                 warnings.append(
                     AdmissionRegistrationV1.ExpressionWarning {
                         $0.fieldRef = path.child(name).description
-                        $0.warning = complaints.joined(separator: "\n")
+                        $0.warning = texts.joined(separator: "\n")
                     }
                 )
             }
@@ -72,7 +72,7 @@ package struct PolicyTypeCheck: Sendable {
         return warnings
     }
 
-    private static func complaint(
+    private static func warning(
         _ text: String,
         policy: AdmissionRegistrationV1.ValidatingAdmissionPolicy,
         target: Target,
@@ -85,11 +85,11 @@ package struct PolicyTypeCheck: Sendable {
             hasVariables: !policy.spec.variables.isEmpty
         )
         for variable in policy.spec.variables { _ = try? compiler.variable(variable.name, variable.expression) }
-        do throws(AdmissionCompiler.Fault) {
+        do throws(AdmissionCompiler.CompileError) {
             _ = try compiler.any(text)
             return nil
         } catch {
-            return error.complaint.map { "\(kind.group)/\(kind.version), Kind=\(kind.kind): \($0)\n" }
+            return error.diagnostics.map { "\(kind.group)/\(kind.version), Kind=\(kind.kind): \($0)\n" }
         }
     }
 

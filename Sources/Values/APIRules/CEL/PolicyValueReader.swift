@@ -8,10 +8,12 @@ struct PolicyValueReader {
     private var bytesLeft = Patch.copiedBytesMax
 
     /// - Parameter type: the name that an `Object…{}` in this place must have; nil outside of any.
-    mutating func json(_ value: CELValue, type: String? = nil, depth: Int = 0) throws(PolicyPatch.Fault) -> JSONValue {
+    mutating func json(_ value: CELValue, type: String? = nil, depth: Int = 0) throws(PolicyPatch.PatchError)
+        -> JSONValue
+    {
         try self.spend(1)
         guard depth < JSONParser.depthMax else {
-            throw PolicyPatch.Fault(text: "the patch nests deeper than \(JSONParser.depthMax) levels")
+            throw PolicyPatch.PatchError(text: "the patch nests deeper than \(JSONParser.depthMax) levels")
         }
         switch value {
         case .null, .optional(.none): return .null
@@ -32,24 +34,25 @@ struct PolicyValueReader {
         case .map(let map): return try self.object(map, depth: depth) { _ in type }
         case .object(let record as CELRecord):
             if let type, type != record.typeName {
-                throw PolicyPatch.Fault(
+                throw PolicyPatch.PatchError(
                     text: "type mismatch: unexpected type name \"\(record.typeName)\", expected \"\(type)\", which "
                         + "matches field name path from root Object type"
                 )
             }
             let isOperation = record.typeName == PolicyPatch.operationType.name
             return try self.object(record.fields, depth: depth) { isOperation ? nil : "\(record.typeName).\($0)" }
-        default: throw PolicyPatch.Fault(text: "the patch has a value of type \(value.typeName) that JSON cannot hold")
+        default:
+            throw PolicyPatch.PatchError(text: "the patch has a value of type \(value.typeName) that JSON cannot hold")
         }
     }
 
-    private mutating func object(_ map: CELMap, depth: Int, type: (String) -> String?) throws(PolicyPatch.Fault)
+    private mutating func object(_ map: CELMap, depth: Int, type: (String) -> String?) throws(PolicyPatch.PatchError)
         -> JSONValue
     {
         var members: [(String, JSONValue)] = []
         for key in map.keys {
             guard case .string(let name) = key, let value = map[key: key] else {
-                throw PolicyPatch.Fault(text: "the patch has a map whose keys are not strings")
+                throw PolicyPatch.PatchError(text: "the patch has a map whose keys are not strings")
             }
             try self.spend(name.utf8.count)
             members.append((name, try self.json(value, type: type(name), depth: depth + 1)))
@@ -57,15 +60,15 @@ struct PolicyValueReader {
         return .object(JSONObject(members))
     }
 
-    private mutating func string(_ text: String) throws(PolicyPatch.Fault) -> JSONValue {
+    private mutating func string(_ text: String) throws(PolicyPatch.PatchError) -> JSONValue {
         try self.spend(text.utf8.count)
         return .string(text)
     }
 
-    private mutating func spend(_ bytes: Int) throws(PolicyPatch.Fault) {
+    private mutating func spend(_ bytes: Int) throws(PolicyPatch.PatchError) {
         self.bytesLeft -= bytes
         guard self.bytesLeft >= 0 else {
-            throw PolicyPatch.Fault(text: "the patch is larger than \(Patch.copiedBytesMax) bytes")
+            throw PolicyPatch.PatchError(text: "the patch is larger than \(Patch.copiedBytesMax) bytes")
         }
     }
 }

@@ -64,9 +64,9 @@ struct EmbeddedObjects {
             case .none: errors.append(.required(path))
             case .string(""): errors.append(.invalid(path, "", "must not be empty"))
             case .string(let kind) where name == "kind":
-                let faults = NameRules.dns1035Label(kind.lowercased())
-                guard !faults.isEmpty else { continue }
-                let text = "may have mixed case, but should otherwise match: \(faults.joined(separator: ","))"
+                let problems = NameRules.dns1035Label(kind.lowercased())
+                guard !problems.isEmpty else { continue }
+                let text = "may have mixed case, but should otherwise match: \(problems.joined(separator: ","))"
                 errors.append(.invalid(path, kind, text))
             case .string: continue
             case .some(let value): errors.append(.invalid(path, BadValue(value), "must be a string"))

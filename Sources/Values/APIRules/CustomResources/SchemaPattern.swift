@@ -13,7 +13,7 @@ struct SchemaPattern: Sendable {
     func matches(_ value: String) -> Bool { self.expression.isFound(in: value) ?? false }
 
     /// The syntax error in a regular expression; nil if it is valid.
-    static func fault(in text: String) -> String? {
+    static func problem(in text: String) -> String? {
         do throws(RegexSyntaxError) {
             _ = try LinearRegex(text)
             return nil

@@ -3,14 +3,14 @@ internal import Documents
 /// The types of JSON values, by the names that schemas use.
 enum SchemaTypes {
     /// A mismatch between a value's type and the type that its schema requires.
-    struct Fault {
+    struct Mismatch {
         var found: String
         var wanted: String
         /// The value as it is shown at the end of the message.
         var shown: String
     }
 
-    static func fault(_ value: JSONValue, _ schema: StructuralSchema) -> Fault? {
+    static func mismatch(_ value: JSONValue, _ schema: StructuralSchema) -> Mismatch? {
         let found = Self.name(of: value)
         if found == schema.type, !schema.isIntOrString { return nil }
         let wanted = schema.isIntOrString ? ["integer", "string"] : schema.type.isEmpty ? [] : [schema.type]
@@ -19,7 +19,7 @@ enum SchemaTypes {
         if wanted.contains(found) { return nil }
         if found == "integer", wanted.contains("number") { return nil }
         if case .double(let number) = value, wanted.contains("integer"), number == number.rounded() { return nil }
-        return Fault(found: found, wanted: wanted.joined(separator: ","), shown: ": \(GoSyntax.quoted(found))")
+        return Mismatch(found: found, wanted: wanted.joined(separator: ","), shown: ": \(GoSyntax.quoted(found))")
     }
 
     static func name(of value: JSONValue) -> String {

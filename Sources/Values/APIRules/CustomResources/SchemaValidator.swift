@@ -6,7 +6,7 @@ internal import KubernetesAPI
 /// On update, unchanged values are not validated (ratcheting), so that a stricter schema does not block unrelated
 /// writes.
 struct SchemaValidator {
-    /// More faults than this are not collected.
+    /// More problems than this are not collected.
     static let errorsMax = 200
 
     private(set) var errors: [FieldError] = []
@@ -31,12 +31,12 @@ struct SchemaValidator {
         if let old, old == value { return }
         guard self.errors.count < Self.errorsMax else { return }
         self.matches += 1
-        if !isNested, let fault = SchemaTypes.fault(value, schema) {
+        if !isNested, let mismatch = SchemaTypes.mismatch(value, schema) {
             return self.add(
                 place,
                 code: .typeInvalid,
-                value: .string(fault.found),
-                text: "must be of type \(fault.wanted)\(fault.shown)"
+                value: .string(mismatch.found),
+                text: "must be of type \(mismatch.wanted)\(mismatch.shown)"
             )
         }
         if value.isNull { return }

@@ -104,8 +104,8 @@ struct StructuralRules {
             }
         }
         if let not = schema["not"] { self.checkNested(not, path.child("not")) }
-        if let pattern = schema["pattern"]?.string, let fault = SchemaPattern.fault(in: pattern) {
-            let text = "must be a valid regular expression, but isn't: \(fault)"
+        if let pattern = schema["pattern"]?.string, let problem = SchemaPattern.problem(in: pattern) {
+            let text = "must be a valid regular expression, but isn't: \(problem)"
             self.errors.append(.invalid(path.child("pattern"), pattern, text))
         }
     }

@@ -173,14 +173,14 @@ enum Check {
         guard let text = AddressText(range: value) else {
             return [.invalid(path, value, "must be a valid CIDR value, (e.g. 10.9.8.0/24 or 2001:db8::/64)")]
         }
-        return text.fault.map { [.invalid(path, value, $0.rawValue)] } ?? []
+        return text.problem.map { [.invalid(path, value, $0.rawValue)] } ?? []
     }
 
     static func ipAddress(_ value: String, _ path: FieldPath) -> [FieldError] {
         guard let text = AddressText(address: value) else {
             return [.invalid(path, value, "must be a valid IP address, (e.g. 10.9.8.7 or 2001:db8::ffff)")]
         }
-        return text.fault.map { [.invalid(path, value, $0.rawValue)] } ?? []
+        return text.problem.map { [.invalid(path, value, $0.rawValue)] } ?? []
     }
 
     /// Validates a CIDR in a field that allows only one way to write it.
@@ -194,7 +194,7 @@ enum Check {
     }
 
     private static func spelling(_ value: String, of text: AddressText?, at path: FieldPath) -> [FieldError] {
-        guard let text, text.fault == nil, text.canonical != value else { return [] }
+        guard let text, text.problem == nil, text.canonical != value else { return [] }
         return [.invalid(path, value, "\(Self.notCanonical) (\(GoSyntax.quoted(text.canonical)))")]
     }
 
@@ -203,14 +203,14 @@ enum Check {
         guard let address = AddressText(address: value)?.address else {
             return [.invalid(path, value, "must be a valid IP address")]
         }
-        let obstacle: String
+        let forbidden: String
         switch address.specialRange {
         case nil: return []
-        case .unspecified: obstacle = "unspecified (\(value))"
-        case .loopback: obstacle = "in the loopback range (127.0.0.0/8, ::1/128)"
-        case .linkLocal: obstacle = "in the link-local range (169.254.0.0/16, fe80::/10)"
-        case .linkLocalMulticast: obstacle = "in the link-local multicast range (224.0.0.0/24, ff02::/10)"
+        case .unspecified: forbidden = "unspecified (\(value))"
+        case .loopback: forbidden = "in the loopback range (127.0.0.0/8, ::1/128)"
+        case .linkLocal: forbidden = "in the link-local range (169.254.0.0/16, fe80::/10)"
+        case .linkLocalMulticast: forbidden = "in the link-local multicast range (224.0.0.0/24, ff02::/10)"
         }
-        return [.invalid(path, value, "may not be \(obstacle)")]
+        return [.invalid(path, value, "may not be \(forbidden)")]
     }
 }

@@ -30,7 +30,7 @@ package enum Validation {
     ) -> [FieldError] {
         let errors = Self.errors(of: object, from: old, in: resource, subresource: subresource, features: features)
         guard resource.custom == nil, !errors.isEmpty else { return errors }
-        // Ratcheting: an object that was stored before a rule became stricter keeps its faults, but gets no new ones.
+        // Ratcheting: an object that was stored before a rule became stricter keeps its problems, but gets no new ones.
         let stored = Set(ValidationRules.create[object.schema]?(old) ?? [])
         return AddressText.excusing(errors.filter { !stored.contains($0) }, of: object.schema, features: features) {
             Self.errors(of: old, from: old, in: resource, subresource: subresource, features: features)

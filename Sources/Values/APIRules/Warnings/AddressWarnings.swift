@@ -7,12 +7,12 @@ enum AddressWarnings {
     /// - Parameter path: returns the place of the address with an index; it is only called for a warning.
     static func texts(addresses: [String], at path: (Int) -> FieldPath) -> [String] {
         addresses.enumerated().compactMap { index, value in
-            guard let text = AddressText(address: value), text.fault != nil || !text.address.isIPv4,
+            guard let text = AddressText(address: value), text.problem != nil || !text.address.isIPv4,
                 text.canonical != value
             else { return nil }
             let given = GoSyntax.quoted(value)
             let wanted = GoSyntax.quoted(text.canonical)
-            return text.fault == nil
+            return text.problem == nil
                 ? "\(path(index)): IPv6 address \(given) should be in RFC 5952 canonical format (\(wanted))"
                 : "\(path(index)): non-standard IP address \(given) is invalid: use \(wanted)"
         }
@@ -29,9 +29,9 @@ enum AddressWarnings {
                 let single = GoSyntax.quoted("\(text.address)/\(text.address.family.bits)")
                 warnings.append("CIDR value \(given) is ambiguous in this context (should be \(wanted) or \(single)?)")
             }
-            if text.fault == nil {
+            if text.problem == nil {
                 warnings.append("IPv6 CIDR value \(given) should be in RFC 5952 canonical format (\(wanted))")
-            } else if text.fault != .hostBits {
+            } else if text.problem != .hostBits {
                 warnings.append("non-standard CIDR value \(given) is invalid: use \(wanted)")
             }
             return warnings.map { "\(path(index)): \($0)" }

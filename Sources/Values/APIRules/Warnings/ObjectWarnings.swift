@@ -37,11 +37,11 @@ package enum ObjectWarnings {
     }()
 
     private static func name(_ name: String, _ usage: String) -> [String] {
-        let faults = NameRules.dnsLabel(name)
-        guard !faults.isEmpty else { return [] }
+        let problems = NameRules.dnsLabel(name)
+        guard !problems.isEmpty else { return [] }
         return [
             "metadata.name: this is used in \(usage), which can result in surprising behavior; a DNS label is "
-                + "recommended: [\(faults.joined(separator: " "))]"
+                + "recommended: [\(problems.joined(separator: " "))]"
         ]
     }
 

@@ -20,14 +20,14 @@ enum CELConversions {
             guard case .string(let text) = value else { throw .noSuchOverload }
             if ["1", "t", "T", "TRUE", "true", "True"].contains(text) { return .bool(true) }
             if ["0", "f", "F", "FALSE", "false", "False"].contains(text) { return .bool(false) }
-            throw Self.refusal(value, to: "bool")
+            throw Self.conversionError(value, to: "bool")
         case "timestamp": return .timestamp(try Self.timestamp(value))
         case "duration": return .duration(try Self.duration(value))
         default: throw .noSuchOverload
         }
     }
 
-    private static func refusal(_ value: CELValue, to type: String) -> CELEvaluationError {
+    private static func conversionError(_ value: CELValue, to type: String) -> CELEvaluationError {
         .message("type conversion error from '\(value.typeName)' to '\(type)'")
     }
 
@@ -38,7 +38,9 @@ enum CELConversions {
             guard let timestamp = CELTimestamp(seconds: seconds) else { throw .timestampOverflow }
             return timestamp
         case .string(let text):
-            guard let timestamp = CELTimestamp(text) else { throw Self.refusal(value, to: "google.protobuf.Timestamp") }
+            guard let timestamp = CELTimestamp(text) else {
+                throw Self.conversionError(value, to: "google.protobuf.Timestamp")
+            }
             return timestamp
         default: throw .noSuchOverload
         }
@@ -47,9 +49,11 @@ enum CELConversions {
     private static func duration(_ value: CELValue) throws(CELEvaluationError) -> CELDuration {
         switch value {
         case .duration(let duration): return duration
-        case .int: throw Self.refusal(value, to: "google.protobuf.Duration")
+        case .int: throw Self.conversionError(value, to: "google.protobuf.Duration")
         case .string(let text):
-            guard let duration = CELDuration(text) else { throw Self.refusal(value, to: "google.protobuf.Duration") }
+            guard let duration = CELDuration(text) else {
+                throw Self.conversionError(value, to: "google.protobuf.Duration")
+            }
             return duration
         default: throw .noSuchOverload
         }
@@ -68,7 +72,7 @@ enum CELConversions {
             guard value > -0x1p63, value < 0x1p63 else { throw .integerOverflow }
             return Int64(value)
         case .string(let text):
-            guard let whole = Int64(text) else { throw Self.refusal(value, to: "int") }
+            guard let whole = Int64(text) else { throw Self.conversionError(value, to: "int") }
             return whole
         default: throw .noSuchOverload
         }
@@ -85,7 +89,7 @@ enum CELConversions {
             return UInt64(value)
         case .string(let text):
             guard text.utf8.first.map({ $0 != 0x2B && $0 != 0x2D }) == true, let whole = UInt64(text) else {
-                throw Self.refusal(value, to: "uint")
+                throw Self.conversionError(value, to: "uint")
             }
             return whole
         default: throw .noSuchOverload
@@ -101,7 +105,7 @@ enum CELConversions {
             // A number that is too large is an error, unlike an infinity that is spelled out.
             guard let number = Double(text), number.isFinite || !text.utf8.contains(where: { $0 <= 0x39 && $0 >= 0x30 })
             else {
-                throw Self.refusal(value, to: "double")
+                throw Self.conversionError(value, to: "double")
             }
             return number
         default: throw .noSuchOverload

@@ -46,7 +46,7 @@ enum CELOperators {
         case ("ip", .string), ("isIP", .string), ("ip.isCanonical", .string), ("cidr", .string), ("isCIDR", .string):
             return try CELNetworks.call(name, value)
         case ("url", .string(let text)):
-            do throws(CELURL.Fault) {
+            do throws(CELURL.InvalidURL) {
                 return .object(try CELURL(text))
             } catch {
                 throw .message("URL parse error during conversion from string: \(error.text)")

@@ -83,20 +83,22 @@ enum CELFormatText {
             return Self.hexadecimal(bytes, uppercase: verb == "X")
         case (_, .string(let text)) where ["NaN", "Infinity", "-Infinity"].contains(text):
             return try Self.clause(verb, precision: precision, value: CELConversions.call("double", value))
-        default: throw Self.refusal(verb, typeName: value.typeName)
+        default: throw Self.formatError(verb, typeName: value.typeName)
         }
     }
 
     /// Throws unless a clause takes values of a type.
     static func check(_ verb: Unicode.Scalar, typeName: String) throws(CELEvaluationError) {
-        guard Self.verbs[verb]?.types.contains(typeName) == true else { throw Self.refusal(verb, typeName: typeName) }
+        guard Self.verbs[verb]?.types.contains(typeName) == true else {
+            throw Self.formatError(verb, typeName: typeName)
+        }
     }
 
-    private static func refusal(_ verb: Unicode.Scalar, typeName: String) -> CELEvaluationError {
-        .message("error during formatting: \(Self.verbs[verb]?.complaint ?? ""), was given \(typeName)")
+    private static func formatError(_ verb: Unicode.Scalar, typeName: String) -> CELEvaluationError {
+        .message("error during formatting: \(Self.verbs[verb]?.errorText ?? ""), was given \(typeName)")
     }
 
-    private typealias Verb = (types: [String], complaint: String)
+    private typealias Verb = (types: [String], errorText: String)
 
     private static let hex: Verb = (
         ["int", "uint", "string", "bytes"], "only integers, byte buffers, and strings can be formatted as hex"
@@ -144,7 +146,7 @@ enum CELFormatText {
             }
             return "{\(parts.sorted().joined(separator: ", "))}"
         default:
-            guard let text = value.text else { throw Self.refusal("s", typeName: value.typeName) }
+            guard let text = value.text else { throw Self.formatError("s", typeName: value.typeName) }
             return text
         }
     }

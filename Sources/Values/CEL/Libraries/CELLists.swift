@@ -63,10 +63,12 @@ enum CELLists {
     private static func slice(_ elements: [CELValue], from start: Int64, to end: Int64) throws(CELEvaluationError)
         -> [CELValue]
     {
-        func refusal(_ reason: String) -> CELEvaluationError { .message("cannot slice(\(start), \(end)), \(reason)") }
-        guard min(start, end) >= 0 else { throw refusal("negative indexes not supported") }
-        guard start <= end else { throw refusal("start index must be less than or equal to end index") }
-        guard end <= elements.count else { throw refusal("list is length \(elements.count)") }
+        func sliceError(_ reason: String) -> CELEvaluationError {
+            .message("cannot slice(\(start), \(end)), \(reason)")
+        }
+        guard min(start, end) >= 0 else { throw sliceError("negative indexes not supported") }
+        guard start <= end else { throw sliceError("start index must be less than or equal to end index") }
+        guard end <= elements.count else { throw sliceError("list is length \(elements.count)") }
         return Array(elements[Int(start)..<Int(end)])
     }
 

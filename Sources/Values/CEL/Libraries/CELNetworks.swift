@@ -14,7 +14,7 @@ enum CELNetworks {
                 if CIDR(strict: text)?.address.isMapped == true {
                     throw .message("\(start)IPv4-mapped IPv6 address \(CELFormatText.quote(text)) is not allowed")
                 }
-                throw .message("\(start)\(start)netip.ParsePrefix(\(CELFormatText.quote(text))): \(Self.fault(text))")
+                throw .message("\(start)\(start)netip.ParsePrefix(\(CELFormatText.quote(text))): \(Self.problem(text))")
             }
             return .object(network)
         case "isCIDR": return .bool(CELNetwork(text) != nil)
@@ -22,7 +22,7 @@ enum CELNetworks {
         }
     }
 
-    private static func fault(_ text: String) -> String {
+    private static func problem(_ text: String) -> String {
         guard let slash = text.lastIndex(of: "/") else { return "no '/'" }
         let address = String(text[..<slash])
         if let percent = address.firstIndex(of: "%"),

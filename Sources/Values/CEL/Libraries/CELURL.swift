@@ -1,7 +1,7 @@
 /// A URL: what `url(x)` gives, read as Go's `url.ParseRequestURI` and `url.Parse` do.
 package struct CELURL: CELObject {
     /// A URL parse error, in Go's wording.
-    package struct Fault: Error {
+    package struct InvalidURL: Error {
         package var text: String
 
         init(_ url: String, _ cause: String) {
@@ -18,12 +18,12 @@ package struct CELURL: CELObject {
     private let path: String
     private let query: String
 
-    /// - Throws: `Fault` unless the text is an absolute URL or an absolute path.
-    package init(_ text: String) throws(Fault) {
+    /// - Throws: `InvalidURL` unless the text is an absolute URL or an absolute path.
+    package init(_ text: String) throws(InvalidURL) {
         guard text.utf8.allSatisfy({ $0 >= 0x20 && $0 != 0x7F }) else {
-            throw Fault(text, "net/url: invalid control character in URL")
+            throw InvalidURL(text, "net/url: invalid control character in URL")
         }
-        guard !text.isEmpty else { throw Fault(text, "empty url") }
+        guard !text.isEmpty else { throw InvalidURL(text, "empty url") }
         self.source = text
         let isPath = text.hasPrefix("/")
         let colon = text.firstIndex(of: ":")
@@ -35,11 +35,11 @@ package struct CELURL: CELObject {
                     || (0x2B...0x39).contains($0) && $0 != 0x2C
                         && $0 != 0x2F
             }
-        if colon == text.startIndex { throw Fault(text, "missing protocol scheme") }
-        guard isPath || isScheme else { throw Fault(text, "invalid URI for request") }
+        if colon == text.startIndex { throw InvalidURL(text, "missing protocol scheme") }
+        guard isPath || isScheme else { throw InvalidURL(text, "invalid URI for request") }
         self.scheme = isPath ? "" : scheme.lowercased()
         var rest = isPath ? Substring(text) : text.dropFirst(scheme.count + 1)
-        guard rest.hasPrefix("/") else { throw Fault(text, "invalid URI for request") }
+        guard rest.hasPrefix("/") else { throw InvalidURL(text, "invalid URI for request") }
         rest = rest.prefix { $0 != "#" }
         let mark = rest.firstIndex(of: "?")
         self.query = mark.map { String(rest[rest.index(after: $0)...]) } ?? ""
@@ -51,15 +51,15 @@ package struct CELURL: CELObject {
             rest = behind.dropFirst(authority.count)
         }
         let host = authority.lastIndex(of: "@").map { authority[authority.index(after: $0)...] } ?? authority
-        if let cause = Self.fault(host: String(host)) { throw Fault(text, cause) }
+        if let cause = Self.problem(host: String(host)) { throw InvalidURL(text, cause) }
         self.host = String(host)
-        if let cause = Self.fault(escapes: String(rest)) { throw Fault(text, cause) }
+        if let cause = Self.problem(escapes: String(rest)) { throw InvalidURL(text, cause) }
         self.path = String(rest)
     }
 
     /// The error from parsing a string as a URL, in Go's wording; nil when it is valid.
-    package static func complaint(_ text: String) -> String? {
-        do throws(Fault) {
+    package static func problem(_ text: String) -> String? {
+        do throws(InvalidURL) {
             _ = try CELURL(text)
             return nil
         } catch {
@@ -67,23 +67,23 @@ package struct CELURL: CELObject {
         }
     }
 
-    private static func fault(host: String) -> String? {
+    private static func problem(host: String) -> String? {
         if host.hasPrefix("[") {
             guard let end = host.lastIndex(of: "]") else { return "missing ']' in host" }
-            return Self.fault(port: host[host.index(after: end)...])
+            return Self.problem(port: host[host.index(after: end)...])
         }
         if let bad = host.first(where: { " <>\"^`{}|\\".contains($0) }) {
             return "invalid character \(CELFormatText.quote(String(bad))) in host name"
         }
-        return host.lastIndex(of: ":").flatMap { Self.fault(port: host[$0...]) } ?? Self.fault(escapes: host)
+        return host.lastIndex(of: ":").flatMap { Self.problem(port: host[$0...]) } ?? Self.problem(escapes: host)
     }
 
-    private static func fault(port: Substring) -> String? {
+    private static func problem(port: Substring) -> String? {
         let isGood = port.isEmpty || (port.hasPrefix(":") && port.dropFirst().allSatisfy { ("0"..."9").contains($0) })
         return isGood ? nil : "invalid port \(CELFormatText.quote(String(port))) after host"
     }
 
-    private static func fault(escapes text: String) -> String? {
+    private static func problem(escapes text: String) -> String? {
         var rest = Substring(text)
         while let percent = rest.firstIndex(of: "%") {
             let escape = rest[percent...].prefix(3)

@@ -178,8 +178,8 @@ extension CELParser {
         for count in 1...2 where macro.arguments(variables: count)?.contains(arguments.count) == true {
             var variables: [String] = []
             for argument in arguments.prefix(count) {
-                let fault = macro == .map || macro == .filter ? "is not an identifier" : "must be a simple name"
-                variables.append(try self.simpleName(argument, "argument \(fault)"))
+                let problem = macro == .map || macro == .filter ? "is not an identifier" : "must be a simple name"
+                variables.append(try self.simpleName(argument, "argument \(problem)"))
             }
             guard Set(variables).count == count else {
                 let text = "duplicate variable name: \(variables[0])"
@@ -209,9 +209,9 @@ extension CELParser {
         return try self.node(.bind(variable, target, sorted), at: start, parts: [target, sorted])
     }
 
-    private func simpleName(_ expression: CELExpression, _ complaint: String) throws(CELSyntaxError) -> String {
+    private func simpleName(_ expression: CELExpression, _ message: String) throws(CELSyntaxError) -> String {
         guard case .name(let name) = expression.kind else {
-            throw self.lexer.error(complaint, at: expression.offset)
+            throw self.lexer.error(message, at: expression.offset)
         }
         return name
     }

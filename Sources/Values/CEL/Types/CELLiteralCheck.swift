@@ -5,18 +5,18 @@ struct CELLiteralCheck {
     private(set) var regexes: [String: LinearRegex] = [:]
     private(set) var issues: [(offset: Int, issue: CELSyntaxError)] = []
     /// The first error that evaluating a constant gave.
-    private(set) var fault: String?
+    private(set) var firstError: String?
 
     mutating func check(_ expression: CELExpression) {
         if case .call(let name, let target, let arguments) = expression.kind {
             self.checkCall(name, on: target, arguments: arguments)
         }
         for part in expression.parts { self.check(part) }
-        if case .failure(let error)? = expression.constant { self.fault = self.fault ?? error.description }
-        if case .index(_, let index, _) = expression.kind, self.fault == nil {
+        if case .failure(let error)? = expression.constant { self.firstError = self.firstError ?? error.description }
+        if case .index(_, let index, _) = expression.kind, self.firstError == nil {
             switch index.constant {
-            case .success(.bytes)?: self.fault = "invalid qualifier type: types.Bytes"
-            case .success(.null)?: self.fault = "invalid qualifier type: types.Null"
+            case .success(.bytes)?: self.firstError = "invalid qualifier type: types.Bytes"
+            case .success(.null)?: self.firstError = "invalid qualifier type: types.Null"
             default: break
             }
         }
@@ -30,7 +30,7 @@ struct CELLiteralCheck {
             do throws(RegexSyntaxError) {
                 self.regexes[text] = try LinearRegex(text)
             } catch {
-                self.fault = self.fault ?? error.description
+                self.firstError = self.firstError ?? error.description
                 if name == "matches", target != nil { self.refuse(first, of: name) }
             }
         } else if name == "duration" || name == "timestamp", case .literal(let value) = first.kind {

@@ -11,7 +11,7 @@ package final class Loop: Sendable {
     private struct State {
         var progress: LoopProgress
         /// One for each activity that gets nowhere, the oldest first.
-        var obstacles: [(activity: String, text: @Sendable () -> String)] = []
+        var blockers: [(activity: String, text: @Sendable () -> String)] = []
         /// True while a test holds the loop up.
         var isStalled = false
     }
@@ -76,41 +76,41 @@ package final class Loop: Sendable {
         Self.own?.state.withLock { $0.progress.advance() }
     }
 
-    /// Reports that the loop gets nowhere, even if it rests, until `removeObstacle` is called for the activity.
+    /// Reports that the loop gets nowhere, even if it rests, until `removeBlocker` is called for the activity.
     /// - Parameter text: says what it waits for or what fails. It is called only if the loop gets stuck.
-    package static func addObstacle(to activity: StaticString, _ text: @escaping @Sendable () -> String) {
+    package static func addBlocker(to activity: StaticString, _ text: @escaping @Sendable () -> String) {
         Self.own?.state.withLock { state in
-            if let place = state.obstacles.firstIndex(where: { $0.activity == activity.description }) {
-                state.obstacles[place].text = text
+            if let place = state.blockers.firstIndex(where: { $0.activity == activity.description }) {
+                state.blockers[place].text = text
             } else {
-                state.obstacles.append((activity.description, text))
+                state.blockers.append((activity.description, text))
             }
         }
     }
 
     /// Reports that an activity no longer holds the loop up.
-    package static func removeObstacle(to activity: StaticString) {
+    package static func removeBlocker(to activity: StaticString) {
         Self.own?.state.withLock { state in
-            guard !state.obstacles.isEmpty else { return }
-            state.obstacles.removeAll { $0.activity == activity.description }
-            if state.obstacles.isEmpty { state.progress.recover() }
+            guard !state.blockers.isEmpty else { return }
+            state.blockers.removeAll { $0.activity == activity.description }
+            if state.blockers.isEmpty { state.progress.recover() }
         }
     }
 
-    /// Adds the obstacle of an activity, or removes it if `text` is nil.
-    package static func setObstacle(to activity: StaticString, _ text: String?) {
-        guard let text else { return Self.removeObstacle(to: activity) }
-        Self.addObstacle(to: activity) { text }
+    /// Adds the blocker of an activity, or removes it if `text` is nil.
+    package static func setBlocker(to activity: StaticString, _ text: String?) {
+        guard let text else { return Self.removeBlocker(to: activity) }
+        Self.addBlocker(to: activity) { text }
     }
 
     /// Takes one look at the loop, and returns its health if it is stuck.
     func check(now: Instant) -> LoopHealth? {
-        let (progress, obstacle) = self.state.withLock { state in
-            state.progress.check(isHeld: state.isStalled || !state.obstacles.isEmpty, now: now)
-            return (state.progress, state.obstacles.first?.text)
+        let (progress, blocker) = self.state.withLock { state in
+            state.progress.check(isHeld: state.isStalled || !state.blockers.isEmpty, now: now)
+            return (state.progress, state.blockers.first?.text)
         }
         guard let since = progress.stuckSince else { return nil }
-        return LoopHealth(name: self.name, stuckSince: since.secondsSinceEpoch, obstacle: obstacle?())
+        return LoopHealth(name: self.name, stuckSince: since.secondsSinceEpoch, blocker: blocker?())
     }
 
     #if DEBUG

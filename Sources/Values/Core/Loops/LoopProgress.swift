@@ -18,7 +18,7 @@ struct LoopProgress: Sendable {
 
     mutating func advance() { self.hasAdvanced = true }
 
-    /// Records the end of the last obstacle, which is progress even if the next one comes before a check.
+    /// Records the end of the last blocker, which is progress even if the next one comes before a check.
     mutating func recover() { self.hasRecovered = true }
 
     mutating func beginRest() { self.isResting = true }
@@ -29,7 +29,7 @@ struct LoopProgress: Sendable {
     }
 
     /// Takes one look, as is due every `LoopTable.interval`.
-    /// - Parameter isHeld: true if the loop has an obstacle, so that its passes and its rest prove nothing.
+    /// - Parameter isHeld: true if the loop has an blocker, so that its passes and its rest prove nothing.
     mutating func check(isHeld: Bool, now: Instant) {
         let isWell = self.hasRecovered || (!isHeld && (self.isResting || self.hasAdvanced))
         self.hasAdvanced = false

@@ -11,7 +11,7 @@ public struct JSONError: Error, Hashable, Sendable {
     }
 
     package var code: Code
-    /// The description of the fault.
+    /// The description of the problem.
     public var message: String
 
     package init(code: Code, message: String) {

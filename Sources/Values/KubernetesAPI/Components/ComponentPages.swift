@@ -65,9 +65,9 @@ package struct ComponentPages: Sendable {
             let lines = ["", "\(self.name) \(title)", Self.warning] + (isStatus ? self.statusLines : self.flagLines)
             return Page(contentType: "text/plain; charset=utf-8", text: lines.joined(separator: "\n") + "\n")
         }
-        let refusal = StatusError.notAcceptable(accepted: Self.structuredTypes + ["text/plain"])
-        let text = String(decoding: refusal.status.json(), as: UTF8.self) + "\n"
-        return Page(status: refusal.code, contentType: "application/json", text: text)
+        let error = StatusError.notAcceptable(accepted: Self.structuredTypes + ["text/plain"])
+        let text = String(decoding: error.status.json(), as: UTF8.self) + "\n"
+        return Page(status: error.code, contentType: "application/json", text: text)
     }
 
     private var uptimeSeconds: Int64 { max(0, self.clock.now().secondsSinceEpoch - self.start.secondsSinceEpoch) }

@@ -45,9 +45,9 @@ enum CodableJSON {
         }
     }
 
-    private static func reason(_ fault: String, at path: [any CodingKey]) -> String {
+    private static func reason(_ problem: String, at path: [any CodingKey]) -> String {
         let steps = path.map { key in key.intValue.map { "[\($0)]" } ?? ".\(key.stringValue)" }
-        return path.isEmpty ? fault : "\(steps.joined().dropFirst()): \(fault)"
+        return path.isEmpty ? problem : "\(steps.joined().dropFirst()): \(problem)"
     }
 }
 

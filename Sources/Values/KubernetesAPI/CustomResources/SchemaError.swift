@@ -2,7 +2,7 @@
 public struct SchemaError: Error, Hashable, Sendable, CustomStringConvertible {
     /// The path of the field: `spec.mode`.
     public let path: String
-    /// The fault, and how to correct it.
+    /// The problem, and how to correct it.
     public let reason: String
 
     /// The path and the reason.

@@ -46,7 +46,7 @@ package enum Feature: String, CaseIterable, Sendable {
     case podLevelResources = "PodLevelResources"
     /// Copying a node's zone and region labels to its pods (KEP-4742).
     case podTopologyLabelsAdmission = "PodTopologyLabelsAdmission"
-    /// The refusal of static pods that refer to API objects.
+    /// The rejection of static pods that refer to API objects.
     case preventStaticPodAPIReferences = "PreventStaticPodAPIReferences"
     /// Restart rules that restart all containers of a pod (KEP-5532).
     case restartAllContainersOnContainerExits = "RestartAllContainersOnContainerExits"

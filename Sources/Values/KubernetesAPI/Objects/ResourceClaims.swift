@@ -70,7 +70,7 @@ package enum ResourceClaims {
     }
 
     /// Kubernetes' message for a claim that the pod does not own; nil if it does.
-    package static func ownerFault(of claim: ResourceV1.ResourceClaim, for pod: CoreV1.Pod) -> String? {
+    package static func ownerMismatch(of claim: ResourceV1.ResourceClaim, for pod: CoreV1.Pod) -> String? {
         let owner = claim.metadata.ownerReferences.first { $0.controller == true }
         guard owner?.uid != pod.metadata.uid else { return nil }
         return "ResourceClaim \(claim.metadata.namespace)/\(claim.metadata.name) was not created for Pod "

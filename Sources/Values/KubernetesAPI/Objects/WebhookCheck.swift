@@ -11,7 +11,7 @@ package struct WebhookCheck: Hashable, Sendable {
     /// An admission webhook's configuration, as kubectl names it: `mutatingwebhookconfiguration/NAME`.
     package var configuration: String?
     /// The reason why it cannot be called; nil if it answers.
-    package var fault: String?
+    package var failure: String?
 
     package init(name: String, configuration: String? = nil) {
         self.name = name
@@ -21,13 +21,14 @@ package struct WebhookCheck: Hashable, Sendable {
     /// Reads an element of the server's answer.
     package init(_ json: JSONValue) {
         self.init(name: json["name"]?.string ?? "", configuration: json["configuration"]?.string)
-        self.fault = json["fault"]?.string
+        // The server may be of another release, so the key keeps its name.
+        self.failure = json["fault"]?.string
     }
 
     package var json: JSONValue {
         [
             "name": .string(self.name), "configuration": self.configuration.map(JSONValue.string) ?? .null,
-            "fault": self.fault.map(JSONValue.string) ?? .null,
+            "fault": self.failure.map(JSONValue.string) ?? .null,
         ]
     }
 }

@@ -4,7 +4,7 @@ public struct ObjectCodingError: Error, Hashable, Sendable, CustomStringConverti
     public let kind: String
     /// The object's metadata, which is readable even if the rest is not.
     public let metadata: MetaV1.ObjectMeta
-    /// The field and its fault: `spec.replicas: required value is missing`.
+    /// The field and its problem: `spec.replicas: required value is missing`.
     public let reason: String
 
     /// The kind, the name and the reason.
@@ -15,7 +15,7 @@ public struct ObjectCodingError: Error, Hashable, Sendable, CustomStringConverti
 }
 
 extension ObjectCodingError {
-    /// Describes the fault of an object.
+    /// Describes the problem of an object.
     package init(_ object: Message, reason: String) {
         self.init(kind: object.objectKind.kind, metadata: ObjectMetadata.of(object), reason: reason)
     }

@@ -6,7 +6,7 @@ package enum QuotaConstraint {
 
     /// The error for containers that omit requests or limits which the quota constrains, in Kubernetes' wording; nil if
     /// none are missing. The containers of a pod with pod-level resources need none.
-    package static func fault(of spec: CoreV1.PodSpec, limited: [String]) -> String? {
+    package static func violation(of spec: CoreV1.PodSpec, limited: [String]) -> String? {
         guard !spec.hasPodLevelResources else { return nil }
         let wanted = Self.obliging.intersection(limited)
         var missing: [String: Set<String>] = [:]

@@ -33,9 +33,9 @@ package struct FirewallComponent: NodeComponent {
 
     package func removeFromHost(_ options: ClusterOptions) async throws {
         let logger = Logger(label: "firewall") { _ in SwiftLogNoOpLogHandler() }
-        var keeper = try FirewallKeeper(cluster: options.tableName, families: [.ipv4, .ipv6], logger: logger)
+        var keeper = try FirewallReconciler(cluster: options.tableName, families: [.ipv4, .ipv6], logger: logger)
         try await keeper.keep(nil)
-        try await FirewalldPolicy(options: options).remove(from: keeper.survey())
+        try await FirewalldPolicy(options: options).remove(from: keeper.snapshot())
     }
 
     private static func run(on node: NodeContext) async throws {
@@ -60,9 +60,9 @@ private struct FirewallPasses {
     private let added: AddedServiceRanges
     private let ports: [PortClaim]
     private let publishedPorts: PortWatch
-    private var keeper: FirewallKeeper
+    private var keeper: FirewallReconciler
     /// The firewalls as they were when the work that depends on nothing else was last done.
-    private var handled: FirewallSurvey?
+    private var handled: FirewallSnapshot?
     private var advice: String?
 
     init(_ node: NodeContext) throws {
@@ -71,18 +71,18 @@ private struct FirewallPasses {
         self.added = node.addedServiceRanges
         self.ports = node.options.ports
         self.publishedPorts = node.options.watchPublishedPorts()
-        self.keeper = try FirewallKeeper(
+        self.keeper = try FirewallReconciler(
             cluster: node.options.tableName,
             families: node.options.families,
             logger: self.logger
         )
     }
 
-    mutating func findsFirewall() -> Bool { (try? self.keeper.survey().names.isEmpty) == false }
+    mutating func findsFirewall() -> Bool { (try? self.keeper.snapshot().names.isEmpty) == false }
 
     mutating func run(nodes: [CoreV1.Node]) async {
         do {
-            let survey = try self.keeper.survey()
+            let survey = try self.keeper.snapshot()
             if survey != self.handled {
                 self.handled = survey
                 await self.logger.attempt { [self] in try await self.handOverForwarding(survey) }
@@ -101,7 +101,7 @@ private struct FirewallPasses {
         }
     }
 
-    private func keepPolicy(_ survey: FirewallSurvey) throws {
+    private func keepPolicy(_ survey: FirewallSnapshot) throws {
         let policy = FirewalldPolicy(options: self.options)
         guard survey.hasFirewalld, try policy.write() else { return }
         self.logger.notice("added a policy to firewalld's configuration", metadata: [LogKey.path: "\(policy.path)"])
@@ -109,7 +109,7 @@ private struct FirewallPasses {
 
     /// Does what Docker would have done, had it been the first to enable forwarding. That is done once, so that an
     /// administrator can undo it as on any other machine.
-    private func handOverForwarding(_ survey: FirewallSurvey) async throws {
+    private func handOverForwarding(_ survey: FirewallSnapshot) async throws {
         let record = KernelSettingsRecord(path: ClusterLayout(self.options).kernelSettings)
         guard survey.hasDocker(.ipv4), record.hadNoForwarding else { return }
         // Both `ip-forward` and `ip-forward-no-drop` tell Docker to leave the policy alone.

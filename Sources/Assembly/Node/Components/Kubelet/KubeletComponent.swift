@@ -9,7 +9,7 @@ extension KubeletSection: NodeComponent {
 
     package func validate(_ problems: inout SettingProblems, in options: ClusterOptions) {
         // Only a kubelet that runs alone may leave the choice to the kernel.
-        if let objection = SettingRule.port.objection(self.port) { problems.add(self.$port, "\(objection)") }
+        if let objection = SettingRule.port.validate(self.port) { problems.add(self.$port, "\(objection)") }
     }
 
     package func ports(_ options: ClusterOptions) -> [PortClaim] {

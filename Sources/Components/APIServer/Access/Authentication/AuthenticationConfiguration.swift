@@ -61,14 +61,14 @@ package struct AuthenticationConfiguration: Sendable {
         var issuer = OpenIDIssuer(url: url, audiences: audiences)
         issuer.usernamePrefix = ""
         issuer.discoveryURL = about["discoveryURL"].text
-        issuer.authorityPEM = about["certificateAuthority"].text
+        issuer.caPEM = about["certificateAuthority"].text
         try Self.readRules(entry, &issuer)
         try Self.readMappings(entry["claimMappings"], &issuer)
         try Self.checkEmail(entry, issuer)
         do {
             _ = try ClaimPrograms(issuer.mapping)
-        } catch let fault as ClaimPrograms.Fault {
-            throw entry.error("Invalid value: \(fault.text)")
+        } catch let error as ClaimPrograms.ExpressionError {
+            throw entry.error("Invalid value: \(error.text)")
         }
         return issuer
     }

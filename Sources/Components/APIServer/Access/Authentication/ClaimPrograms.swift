@@ -5,7 +5,7 @@ internal import Documents
 /// The expressions of a claim mapping, compiled.
 struct ClaimPrograms: Sendable {
     /// An error mapping a token's claims to a user.
-    struct Fault: Error {
+    struct ExpressionError: Error {
         var text: String
     }
 
@@ -34,7 +34,7 @@ struct ClaimPrograms: Sendable {
     private let claimRules: [Check]
     private let userRules: [Check]
 
-    /// - Throws: `Fault`, naming the expression that can not be compiled.
+    /// - Throws: `ExpressionError`, naming the expression that can not be compiled.
     init(_ mapping: ClaimMapping) throws {
         self.username = try mapping.username.map { try Self.compile($0, Self.claims) }
         self.groups = try mapping.groups.map { try Self.compile($0, Self.claims) }
@@ -57,10 +57,10 @@ struct ClaimPrograms: Sendable {
         do throws(CELCompileError) {
             program = try CELProgram(text, environment: environment)
         } catch {
-            throw Fault(text: "\(GoSyntax.quoted(text)): compilation failed: \(error)")
+            throw ExpressionError(text: "\(GoSyntax.quoted(text)): compilation failed: \(error)")
         }
         guard !isCondition || program.type == .bool else {
-            throw Fault(text: "\(GoSyntax.quoted(text)): must evaluate to bool")
+            throw ExpressionError(text: "\(GoSyntax.quoted(text)): must evaluate to bool")
         }
         return program
     }
@@ -88,14 +88,15 @@ struct ClaimPrograms: Sendable {
             let value = try Self.value(check.program, variables)
             guard value != .bool(true) else { continue }
             let text = check.rule.message
-            throw Fault(text: text.isEmpty ? "validation expression '\(check.rule.expression)' failed" : text)
+            throw ExpressionError(text: text.isEmpty ? "validation expression '\(check.rule.expression)' failed" : text)
         }
     }
 
     private static func value(_ program: CELProgram, _ variables: [String: CELValue]) throws -> CELValue {
         switch program.evaluate(variables).result {
         case .success(let value): return value
-        case .failure(let error): throw Fault(text: "expression '\(program.text)' resulted in error: \(error)")
+        case .failure(let error):
+            throw ExpressionError(text: "expression '\(program.text)' resulted in error: \(error)")
         }
     }
 
@@ -108,7 +109,7 @@ struct ClaimPrograms: Sendable {
     private func text(_ program: CELProgram?, _ claims: JSONValue) throws -> String? {
         guard let program else { return nil }
         guard case .string(let text) = try Self.value(program, ["claims": CELValue(claims)]) else {
-            throw Fault(text: "expression '\(program.text)' must evaluate to a string")
+            throw ExpressionError(text: "expression '\(program.text)' must evaluate to a string")
         }
         return text
     }
@@ -130,16 +131,16 @@ struct ClaimPrograms: Sendable {
 
     /// Evaluates an expression that yields a string, a list of strings or null. Empty strings are dropped.
     private static func texts(_ program: CELProgram, _ claims: JSONValue) throws -> [String] {
-        let fault = Fault(text: "expression '\(program.text)' must evaluate to a string or a list of strings")
+        let error = ExpressionError(text: "expression '\(program.text)' must evaluate to a string or a list of strings")
         switch try Self.value(program, ["claims": CELValue(claims)]) {
         case .null: return []
         case .string(let text): return text.isEmpty ? [] : [text]
         case .list(let values):
             return try values.compactMap { value in
-                guard case .string(let text) = value else { throw fault }
+                guard case .string(let text) = value else { throw error }
                 return text.isEmpty ? nil : text
             }
-        default: throw fault
+        default: throw error
         }
     }
 }

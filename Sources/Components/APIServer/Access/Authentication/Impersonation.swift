@@ -19,15 +19,15 @@ struct Impersonation: Sendable {
     }
 
     /// The impersonated user, which is also noted for the audit log; the requester if there is no impersonation.
-    /// - Throws: the refusal of the narrowest mode, if none allows it.
+    /// - Throws: the denial of the narrowest mode, if none allows it.
     func user(of request: ServerRequest) async throws -> User {
         guard let wanted = try Self.wanted(request.headers) else { return request.user }
         let start = SystemWallClock().steady()
         let modes = self.allowsConstrained ? ImpersonationMode.constrained(for: request.user, as: wanted) : []
-        var refusals: [StatusError] = []
+        var denials: [StatusError] = []
         for mode in modes + [.legacy] {
-            if let refusal = try await self.refusal(of: request, as: wanted, in: mode) {
-                refusals.append(refusal)
+            if let denial = try await self.denial(of: request, as: wanted, in: mode) {
+                denials.append(denial)
                 continue
             }
             self.attempts.record(mode, isAllowed: true, since: start)
@@ -36,15 +36,15 @@ struct Impersonation: Sendable {
             return user
         }
         self.attempts.record(nil, isAllowed: false, since: start)
-        throw refusals[0]
+        throw denials[0]
     }
 
-    private func refusal(of request: ServerRequest, as wanted: User, in mode: ImpersonationMode) async throws
+    private func denial(of request: ServerRequest, as wanted: User, in mode: ImpersonationMode) async throws
         -> StatusError?
     {
         for step in mode.questions(for: AuthorizationRequest(request), as: wanted) {
             switch step {
-            case .failure(let refusal): return refusal
+            case .failure(let denial): return denial
             case .success(let question):
                 let start = SystemWallClock().steady()
                 let decision = try await self.authorizer.decide(question)

@@ -27,7 +27,7 @@ enum ImpersonationMode: String, Sendable {
     /// The verb that grants an identity.
     var verb: String { self == .legacy ? "impersonate" : "impersonate:\(self.rawValue)" }
 
-    /// Returns what must be allowed, in order, with a refusal in the place of what no permission can allow.
+    /// Returns what must be allowed, in order, with a denial in the place of what no permission can allow.
     /// - Parameter action: what the request does, with the requester as its user.
     func questions(for action: AuthorizationRequest, as wanted: User) -> [Result<AuthorizationRequest, StatusError>] {
         var action = action
@@ -36,7 +36,8 @@ enum ImpersonationMode: String, Sendable {
             action.user.extra = ["authentication.kubernetes.io/associated-node-keys": action.user.extra.keys.sorted()]
         }
         var questions: [Result<AuthorizationRequest, StatusError>] = []
-        func ask(_ resource: String, name: String, in namespace: String = "", key: String = "", fault: String? = nil) {
+        func ask(_ resource: String, name: String, in namespace: String = "", key: String = "", problem: String? = nil)
+        {
             var question = AuthorizationRequest(user: action.user, verb: self.verb)
             question.group = self != .legacy || ["uids", "userextras"].contains(resource) ? Self.group : ""
             question.version = "v1"
@@ -44,7 +45,7 @@ enum ImpersonationMode: String, Sendable {
             question.subresource = key
             question.namespace = namespace
             question.name = name
-            questions.append(fault.map { .failure(question.forbidden("impersonating \($0)")) } ?? .success(question))
+            questions.append(problem.map { .failure(question.forbidden("impersonating \($0)")) } ?? .success(question))
         }
         if self != .legacy {
             action.verb = "impersonate-on:\(self.rawValue):\(action.verb)"
@@ -59,12 +60,12 @@ enum ImpersonationMode: String, Sendable {
         }
         if !wanted.uid.isEmpty { ask("uids", name: wanted.uid) }
         if self != .legacy, let group = ["", User.mastersGroup].first(where: { wanted.groups.contains($0) }) {
-            ask("groups", name: group, fault: "the \(group.isEmpty ? "empty string" : group) group is not allowed")
+            ask("groups", name: group, problem: "the \(group.isEmpty ? "empty string" : group) group is not allowed")
         }
         for group in wanted.groups { ask("groups", name: group) }
         for (key, values) in wanted.extra.sorted(by: { $0.key < $1.key }) {
-            if self != .legacy, let fault = Self.fault(ofExtra: key, values) {
-                ask("userextras", name: "", fault: fault)
+            if self != .legacy, let problem = Self.problem(ofExtra: key, values) {
+                ask("userextras", name: "", problem: problem)
             }
             for value in values { ask("userextras", name: value, key: key) }
         }
@@ -84,7 +85,7 @@ enum ImpersonationMode: String, Sendable {
         return user
     }
 
-    private static func fault(ofExtra key: String, _ values: [String]) -> String? {
+    private static func problem(ofExtra key: String, _ values: [String]) -> String? {
         guard !key.isEmpty else { return "the empty string key in extra is not allowed" }
         let parts = key.split(separator: "/", maxSplits: 1, omittingEmptySubsequences: false).map(String.init)
         guard parts.count == 2, NameRules.dnsSubdomain(parts[0]).isEmpty, NameRules.httpPath(parts[1]).isEmpty else {

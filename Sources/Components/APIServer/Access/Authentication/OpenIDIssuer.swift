@@ -5,7 +5,7 @@ package struct OpenIDIssuer: Hashable, Sendable {
     /// The URL of the discovery document, if it is not at the default location.
     package var discoveryURL: String?
     /// CA bundle for the provider's certificate (PEM); nil: the system's root CAs.
-    package var authorityPEM: String?
+    package var caPEM: String?
     /// Accepted audiences; a token must name one of them.
     package var audiences: [String]
     /// The claim that is the user's name.

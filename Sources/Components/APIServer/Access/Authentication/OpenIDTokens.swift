@@ -162,7 +162,7 @@ final class OpenIDTokens: TokenVerifier {
     }
 
     private func get(_ url: String) async throws -> JSONValue {
-        let peer = try RemoteServers.Peer(external: url, authorityPEM: self.issuer.authorityPEM)
+        let peer = try RemoteServers.Peer(external: url, caPEM: self.issuer.caPEM)
         let answer = try await self.servers.send("GET", peer, timeout: Self.timeout)
         guard answer.status == 200 else { throw StatusError.internalError("\(url) answered \(answer.status)") }
         return try JSONParser.parse(answer.bytes)

@@ -1,7 +1,7 @@
 /// The trusted front proxy (`--requestheader-*`), which authenticates users and identifies them in headers.
 package struct ProxyAuthentication: Hashable, Sendable {
     /// CA bundle for the front proxy's client certificate (PEM).
-    package var authorityPEM: String
+    package var caPEM: String
     /// The common names that the proxy's certificate may bear; empty: any.
     package var allowedNames: Set<String> = []
     /// The headers that carry the username; the first one present is used.
@@ -14,7 +14,7 @@ package struct ProxyAuthentication: Hashable, Sendable {
     package var extraHeaderPrefixes = ["X-Remote-Extra-"]
 
     /// Creates the settings for a proxy whose client certificate is signed by this CA.
-    package init(authorityPEM: String) {
-        self.authorityPEM = authorityPEM
+    package init(caPEM: String) {
+        self.caPEM = caPEM
     }
 }

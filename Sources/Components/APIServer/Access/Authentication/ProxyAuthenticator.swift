@@ -11,14 +11,14 @@ struct ProxyAuthenticator: Sendable {
     /// - Throws: `ConfigurationError` if any holder of a client certificate could pass for the proxy.
     init(_ configuration: ProxyAuthentication, clientAuthoritiesPEM: String?) throws {
         let clients = Set(PEMBlock.all(in: clientAuthoritiesPEM ?? ""))
-        if configuration.allowedNames.isEmpty, !clients.isDisjoint(with: PEMBlock.all(in: configuration.authorityPEM)) {
+        if configuration.allowedNames.isEmpty, !clients.isDisjoint(with: PEMBlock.all(in: configuration.caPEM)) {
             throw ConfigurationError(
                 description: "--requestheader-client-ca-file and --client-ca-file share a certificate, so every client "
                     + "could act as any user: name the proxy in --requestheader-allowed-names"
             )
         }
         self.configuration = configuration
-        self.authorities = Replaceable(try CertificateVerifier(clientAuthoritiesPEM: configuration.authorityPEM))
+        self.authorities = Replaceable(try CertificateVerifier(clientAuthoritiesPEM: configuration.caPEM))
     }
 
     /// Returns the user named in the headers; nil if there is none or the peer is not a trusted proxy.

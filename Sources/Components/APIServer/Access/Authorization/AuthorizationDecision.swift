@@ -26,6 +26,6 @@ struct AuthorizationDecision: Hashable, Sendable {
         AuthorizationDecision(outcome: .noOpinion, reason: reason)
     }
 
-    /// No authorizer has an opinion, which is a refusal.
+    /// No authorizer has an opinion, which is a denial.
     static let noOpinion = AuthorizationDecision(outcome: .noOpinion, reason: "")
 }

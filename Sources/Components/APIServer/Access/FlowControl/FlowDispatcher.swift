@@ -4,7 +4,7 @@
 /// lender gets its own seats back at once, even if a borrower's request still occupies them for a moment.
 struct FlowDispatcher {
     /// The reason for rejecting a request, as labeled in metrics.
-    enum Refusal: String, Hashable, Sendable {
+    enum RejectReason: String, Hashable, Sendable {
         case queueFull = "queue-full"
         case concurrencyLimit = "concurrency-limit"
         case timeOut = "time-out"
@@ -13,7 +13,7 @@ struct FlowDispatcher {
     enum Outcome: Equatable {
         case starts
         case waits
-        case refused(Refusal)
+        case refused(RejectReason)
     }
 
     /// A request as the dispatcher sees it.

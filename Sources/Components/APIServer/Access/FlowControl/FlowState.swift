@@ -110,7 +110,7 @@ struct FlowState {
         let expired = self.dispatcher.expire(now: now)
         for id in expired {
             guard let place = self.waiting[id] else { continue }
-            self.statistics.refuse(place.flow, FlowDispatcher.Refusal.timeOut.rawValue)
+            self.statistics.refuse(place.flow, FlowDispatcher.RejectReason.timeOut.rawValue)
         }
         return self.decide(expired, .failure(FlowRefused()), now: now)
     }

@@ -38,7 +38,7 @@ struct QueryParameters: Hashable, Sendable {
     func integer(_ name: String) throws(StatusError) -> Int64? {
         guard let text = self[name] else { return nil }
         if let number = Int64(text) { return number }
-        let fault = Int128(text) == nil ? "invalid syntax" : "value out of range"
-        throw .badRequest("strconv.ParseInt: parsing \(GoSyntax.quoted(text)): \(fault)")
+        let problem = Int128(text) == nil ? "invalid syntax" : "value out of range"
+        throw .badRequest("strconv.ParseInt: parsing \(GoSyntax.quoted(text)): \(problem)")
     }
 }

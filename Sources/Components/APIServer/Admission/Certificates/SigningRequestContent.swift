@@ -9,21 +9,21 @@ enum SigningRequestContent {
     /// The validation errors of a CSR's `spec.request`.
     static func requestErrors(_ object: Message) -> [FieldError] {
         guard let object = object.as(CertificatesV1.CertificateSigningRequest.self),
-            let fault = Self.requestFault(String(decoding: object.spec.request, as: UTF8.self))
+            let error = Self.requestError(String(decoding: object.spec.request, as: UTF8.self))
         else { return [] }
         let shown: BadValue = object.spec.request.isEmpty ? .null : .string(Base64.encode(object.spec.request))
-        return [.invalid("spec.request", shown, fault)]
+        return [.invalid("spec.request", shown, error)]
     }
 
     /// The validation errors of the `status.certificate` that a signer set.
     static func certificateErrors(_ object: Message) -> [FieldError] {
         guard let object = object.as(CertificatesV1.CertificateSigningRequest.self), !object.status.certificate.isEmpty,
-            let fault = Self.certificateFault(String(decoding: object.status.certificate, as: UTF8.self))
+            let error = Self.certificateError(String(decoding: object.status.certificate, as: UTF8.self))
         else { return [] }
-        return [.invalid("status.certificate", "<certificate data>", fault)]
+        return [.invalid("status.certificate", "<certificate data>", error)]
     }
 
-    private static func requestFault(_ text: String) -> String? {
+    private static func requestError(_ text: String) -> String? {
         guard PEMBlock.all(in: text).first?.label == Self.requestType else {
             return "PEM block type must be \(Self.requestType)"
         }
@@ -35,7 +35,7 @@ enum SigningRequestContent {
         }
     }
 
-    private static func certificateFault(_ text: String) -> String? {
+    private static func certificateError(_ text: String) -> String? {
         let types = PEMBlock.all(in: text).map(\.label)
         guard !types.isEmpty else { return "must contain at least one CERTIFICATE PEM block" }
         if let other = types.first(where: { $0 != Self.certificateType }) {

@@ -9,24 +9,24 @@ enum TrustBundleContent {
     static func errors(_ object: Message) -> [FieldError] {
         guard let text = object.as(CertificatesV1beta1.ClusterTrustBundle.self)?.spec.trustBundle else { return [] }
         guard text.utf8.count <= Self.bytesMax else { return [.tooLong("spec.trustBundle", max: Self.bytesMax)] }
-        var faults: [String] = []
+        var problems: [String] = []
         var places: [[UInt8]: [Int]] = [:]
         let blocks = PEMBlock.all(in: text)
         for (index, block) in blocks.enumerated() {
-            if let fault = Self.fault(of: block) {
-                faults.append("entry \(index) \(fault)")
+            if let problem = Self.problem(of: block) {
+                problems.append("entry \(index) \(problem)")
             } else {
                 places[block.bytes, default: []].append(index)
             }
         }
-        if blocks.isEmpty { faults.append("at least one trust anchor must be provided") }
+        if blocks.isEmpty { problems.append("at least one trust anchor must be provided") }
         for indices in places.values.filter({ $0.count > 1 }).sorted(by: { $0[0] < $1[0] }) {
-            faults.append("duplicate trust anchor (indices [\(indices.map(String.init).joined(separator: " "))])")
+            problems.append("duplicate trust anchor (indices [\(indices.map(String.init).joined(separator: " "))])")
         }
-        return faults.map { .invalid("spec.trustBundle", "<value omitted>", $0) }
+        return problems.map { .invalid("spec.trustBundle", "<value omitted>", $0) }
     }
 
-    private static func fault(of block: PEMBlock) -> String? {
+    private static func problem(of block: PEMBlock) -> String? {
         guard block.label == "CERTIFICATE" else { return "has bad block type: \(block.label)" }
         guard !block.hasHeaders else { return "has PEM block headers" }
         guard let isAuthority = block.isAuthority else { return "does not parse as X.509" }

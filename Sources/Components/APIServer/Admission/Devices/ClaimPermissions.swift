@@ -56,8 +56,8 @@ struct ClaimPermissions: AdmissionStep {
         question.subresource = "binding"
         question.namespace = ""
         question.name = ""
-        guard let refusal = try await self.refusal(of: question, verbs: [request.verb]) else { return [] }
-        let needed = "resource=\"resourceclaims/binding\", verb=\"\(request.verb)\" permission: \(refusal)"
+        guard let denial = try await self.denial(of: question, verbs: [request.verb]) else { return [] }
+        let needed = "resource=\"resourceclaims/binding\", verb=\"\(request.verb)\" permission: \(denial)"
         return [.forbidden("status.allocation", "changing status.allocation or status.reservedFor requires \(needed)")]
     }
 
@@ -78,15 +78,15 @@ struct ClaimPermissions: AdmissionStep {
             var question = request
             question.subresource = "driver"
             question.name = driver
-            guard let refusal = try await self.refusal(of: question, verbs: verbs) else { continue }
+            guard let denial = try await self.denial(of: question, verbs: verbs) else { continue }
             let needed = "resource=\"resourceclaims/driver\", verb=\"[\(verbs.joined(separator: " "))]\" permission"
-            errors.append(.forbidden("status.devices", "changing status.devices requires \(needed): \(refusal)"))
+            errors.append(.forbidden("status.devices", "changing status.devices requires \(needed): \(denial)"))
         }
         return errors
     }
 
     /// The message for the first verb; nil if any of the verbs is allowed.
-    private func refusal(of request: AuthorizationRequest, verbs: [String]) async throws -> String? {
+    private func denial(of request: AuthorizationRequest, verbs: [String]) async throws -> String? {
         var question = request
         var message = String?.none
         for verb in verbs {

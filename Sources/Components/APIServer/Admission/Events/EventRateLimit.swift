@@ -32,11 +32,11 @@ final class EventRateLimit: AdmissionStep {
         let isWithin = self.buckets.withLock { buckets in
             keys.enumerated().map { buckets[$0.offset].take(from: $0.element, now: now) }
         }
-        let refusals = keys.indices.filter { !isWithin[$0] }.map { index in
+        let rejections = keys.indices.filter { !isWithin[$0] }.map { index in
             "Too many requests: limit reached on type \(self.limits[index].kind.rawValue) for key \(keys[index])"
         }
-        guard !refusals.isEmpty else { return }
-        let text = refusals.count == 1 ? refusals[0] : "[\(refusals.joined(separator: ", "))]"
+        guard !rejections.isEmpty else { return }
+        let text = rejections.count == 1 ? rejections[0] : "[\(rejections.joined(separator: ", "))]"
         throw StatusError(.tooManyRequests, "Too many requests: \(text)")
     }
 

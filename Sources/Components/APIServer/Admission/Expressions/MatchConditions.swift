@@ -25,7 +25,7 @@ struct MatchConditions: Sendable {
         var isRefused = false
         for condition in self.conditions {
             switch self.programs.condition(condition.expression, hasParams: self.hasParams) {
-            case .failure(let fault): failures.append("compilation error: \(fault.text)")
+            case .failure(let error): failures.append("compilation error: \(error.text)")
             case .success(let program):
                 let outcome = try await input.evaluate(program)
                 do throws(ExpressionBudget.Spent) {

@@ -4,7 +4,7 @@ internal import Synchronization
 
 /// Compiled match conditions by their texts, so that a write does not compile what another has compiled.
 final class ProgramCache: Sendable {
-    typealias Compiled = Result<CELProgram, AdmissionCompiler.Fault>
+    typealias Compiled = Result<CELProgram, AdmissionCompiler.CompileError>
 
     /// The cache's capacity, more than configurations normally hold. When it is exceeded, the cache is cleared.
     private static let programsMax = 2_000
@@ -20,7 +20,7 @@ final class ProgramCache: Sendable {
         let key = Key(text: text, hasParams: hasParams)
         if let known = self.programs.withLock({ $0[key] }) { return known }
         let compiler = AdmissionCompiler(params: hasParams ? .dyn : nil)
-        let compiled = Result { () throws(AdmissionCompiler.Fault) in try compiler.condition(text) }
+        let compiled = Result { () throws(AdmissionCompiler.CompileError) in try compiler.condition(text) }
         self.programs.withLock { programs in
             if programs.count >= Self.programsMax { programs = [:] }
             programs[key] = compiled

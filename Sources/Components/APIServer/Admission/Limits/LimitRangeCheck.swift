@@ -9,7 +9,7 @@ struct LimitRangeCheck {
     }
 
     /// The LimitRange violations of requests and limits.
-    func faults(requests: [String: Quantity], limits: [String: Quantity]) -> [String] {
+    func violations(requests: [String: Quantity], limits: [String: Quantity]) -> [String] {
         Self.sorted(self.item.min).compactMap { self.belowMin($0, min: $1, request: requests[$0], limit: limits[$0]) }
             + Self.sorted(self.item.max).compactMap {
                 self.aboveMax($0, max: $1, request: requests[$0], limit: limits[$0])
@@ -20,7 +20,7 @@ struct LimitRangeCheck {
     }
 
     /// The LimitRange violations of requests alone, for PersistentVolumeClaims, which have no limits.
-    func faultsOfRequests(_ requests: [String: Quantity]) -> [String] {
+    func violationsOfRequests(_ requests: [String: Quantity]) -> [String] {
         Self.sorted(self.item.min).compactMap { self.belowMin($0, min: $1, request: requests[$0], limit: nil) }
             + Self.sorted(self.item.max).compactMap { name, max in
                 guard let request = requests[name] else {

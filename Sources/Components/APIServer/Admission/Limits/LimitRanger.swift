@@ -19,14 +19,14 @@ struct LimitRanger: AdmissionStep {
         if isNewPod || attributes.isResize {
             let pod = CoreV1.Pod(underlying: attributes.object)
             for range in try await self.ranges(attributes) {
-                try Self.refuse(range.spec.limits.flatMap { Self.faults(of: pod, $0) }, attributes)
+                try Self.refuse(range.spec.limits.flatMap { Self.violations(of: pod, $0) }, attributes)
             }
         } else if attributes.operation != .delete,
             let claim = attributes.object(as: CoreV1.PersistentVolumeClaim.self),
             claim.metadata.deletionTimestamp == nil
         {
             for range in try await self.ranges(attributes) {
-                try Self.refuse(range.spec.limits.flatMap { Self.faults(of: claim, $0) }, attributes)
+                try Self.refuse(range.spec.limits.flatMap { Self.violations(of: claim, $0) }, attributes)
             }
         }
     }
@@ -35,9 +35,9 @@ struct LimitRanger: AdmissionStep {
         try await self.stored.list(CoreV1.LimitRange.self, namespace: attributes.object.objectMeta.namespace)
     }
 
-    private static func refuse(_ faults: [String], _ attributes: AdmissionAttributes) throws {
-        guard let first = faults.first else { return }
-        throw attributes.forbidden(faults.count == 1 ? first : "[\(faults.joined(separator: ", "))]")
+    private static func refuse(_ violations: [String], _ attributes: AdmissionAttributes) throws {
+        guard let first = violations.first else { return }
+        throw attributes.forbidden(violations.count == 1 ? first : "[\(violations.joined(separator: ", "))]")
     }
 
     private static func setDefaults(_ pod: inout CoreV1.Pod, _ range: CoreV1.LimitRange) {
@@ -76,17 +76,17 @@ struct LimitRanger: AdmissionStep {
         }
     }
 
-    private static func faults(of pod: CoreV1.Pod, _ item: CoreV1.LimitRangeItem) -> [String] {
+    private static func violations(of pod: CoreV1.Pod, _ item: CoreV1.LimitRangeItem) -> [String] {
         switch item.type {
         case .container:
             return (pod.spec.containers + pod.spec.initContainers).flatMap {
-                LimitRangeCheck(item).faults(
+                LimitRangeCheck(item).violations(
                     requests: $0.resources.requests.mapValues(\.amount),
                     limits: $0.resources.limits.mapValues(\.amount)
                 )
             }
         case .pod:
-            return LimitRangeCheck(item).faults(
+            return LimitRangeCheck(item).violations(
                 requests: PodResources.requests(of: pod.spec),
                 limits: PodResources.limits(of: pod.spec)
             )
@@ -94,8 +94,8 @@ struct LimitRanger: AdmissionStep {
         }
     }
 
-    private static func faults(of claim: CoreV1.PersistentVolumeClaim, _ item: CoreV1.LimitRangeItem) -> [String] {
+    private static func violations(of claim: CoreV1.PersistentVolumeClaim, _ item: CoreV1.LimitRangeItem) -> [String] {
         guard item.type == .persistentVolumeClaim else { return [] }
-        return LimitRangeCheck(item).faultsOfRequests(claim.spec.resources.requests.mapValues(\.amount))
+        return LimitRangeCheck(item).violationsOfRequests(claim.spec.resources.requests.mapValues(\.amount))
     }
 }

@@ -167,15 +167,15 @@ extension PodSecurityChecks {
         let names = pod.names { isBad($0.security?.seLinuxOptions) }
         let setters = PodUnderCheck.setters(pod: isPodBad, names)
         guard !setters.isEmpty else { return nil }
-        var faults: [String] = []
+        var violations: [String] = []
         if !types.isEmpty {
-            faults.append("\(PodUnderCheck.plural("type", types.count)) \(PodUnderCheck.quoted(types.sorted()))")
+            violations.append("\(PodUnderCheck.plural("type", types.count)) \(PodUnderCheck.quoted(types.sorted()))")
         }
-        if setsUser { faults.append("user may not be set") }
-        if setsRole { faults.append("role may not be set") }
+        if setsUser { violations.append("user may not be set") }
+        if setsRole { violations.append("role may not be set") }
         return PodSecurityViolation(
             reason: "seLinuxOptions",
-            detail: "\(setters) set forbidden securityContext.seLinuxOptions: \(faults.joined(separator: "; "))"
+            detail: "\(setters) set forbidden securityContext.seLinuxOptions: \(violations.joined(separator: "; "))"
         )
     }
 

@@ -23,7 +23,7 @@ struct CompiledPolicy<Policy: AdmissionPolicy>: Sendable {
         var compiler = AdmissionCompiler(for: spec)
         var variables: PolicyVariables.Programs = [:]
         for variable in spec.variables {
-            variables[variable.name] = Result { () throws(AdmissionCompiler.Fault) in
+            variables[variable.name] = Result { () throws(AdmissionCompiler.CompileError) in
                 try compiler.variable(variable.name, variable.expression)
             }
         }

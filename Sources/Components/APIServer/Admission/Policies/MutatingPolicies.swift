@@ -49,12 +49,12 @@ struct MutatingPolicies: AdmissionStep {
             switch result {
             case .failure(let failure): misconfigured.append(failure)
             case .success(let invocation):
-                let faults = try await self.invoke(invocation, on: &attributes, inputs: &inputs)
-                if faults.contains(where: { $0 == nil }) { hasApplied = true }
+                let failures = try await self.invoke(invocation, on: &attributes, inputs: &inputs)
+                if failures.contains(where: { $0 == nil }) { hasApplied = true }
                 guard !invocation.policy.ignoresFailures else { continue }
                 let policy = invocation.policy.name
                 let binding = invocation.binding.metadata.name
-                for case let text? in faults {
+                for case let text? in failures {
                     failed.append(Policies.Failure(policy: policy, binding: binding, text: text))
                 }
             }
@@ -63,7 +63,7 @@ struct MutatingPolicies: AdmissionStep {
         if hasApplied { attributes.reinvocation.policies.noteMutation() }
         attributes.reinvocation.policies.end(with: attributes.object)
         guard misconfigured.isEmpty, failed.isEmpty else {
-            throw Self.refusal(
+            throw Self.denial(
                 misconfigured + failed,
                 reason: misconfigured.isEmpty ? .invalid : .forbidden,
                 of: attributes
@@ -88,7 +88,7 @@ struct MutatingPolicies: AdmissionStep {
         case .matches, .doesNotMatch: return []
         }
         let before = attributes.object
-        var faults: [String?] = []
+        var failures: [String?] = []
         for mutation in policy.rules {
             let start = SystemWallClock().steady()
             var errorType = "invalid_error"
@@ -102,15 +102,15 @@ struct MutatingPolicies: AdmissionStep {
             do {
                 try await Self.apply(run.value(mutation).get(), to: &attributes, in: view)
                 errorType = "no_error"
-                faults.append(nil)
-            } catch let fault as PolicyRun.Fault {
+                failures.append(nil)
+            } catch let error as PolicyRun.EvaluationError {
                 if case .failure = mutation.program { errorType = "compile_error" }
-                faults.append(fault.text)
-            } catch let fault as PolicyPatch.Fault {
-                faults.append(fault.text)
+                failures.append(error.text)
+            } catch let error as PolicyPatch.PatchError {
+                failures.append(error.text)
             } catch is ExpressionBudget.Spent {
                 errorType = "out_of_budget"
-                faults.append(ExpressionBudget.Spent.text)
+                failures.append(ExpressionBudget.Spent.text)
             }
             // A policy may have any number of mutations, so other requests get their turn in between.
             try Task.checkCancellation()
@@ -118,7 +118,7 @@ struct MutatingPolicies: AdmissionStep {
         }
         if attributes.object != before { attributes.reinvocation.policies.noteMutation() }
         if policy.policy.spec.reinvocationPolicy == .ifNeeded { attributes.reinvocation.policies.remember(key) }
-        return faults
+        return failures
     }
 
     /// Applies the result of a mutation: a list is a JSON patch, and anything else an apply configuration.
@@ -150,11 +150,11 @@ struct MutatingPolicies: AdmissionStep {
         do {
             try await view.replaceObject(of: &attributes, by: merged)
         } catch let error as JSONError {
-            throw PolicyRun.Fault(text: error.message)
+            throw PolicyRun.EvaluationError(text: error.message)
         }
     }
 
-    private static func refusal(
+    private static func denial(
         _ failures: [Policies.Failure],
         reason: MetaV1.StatusReason,
         of attributes: AdmissionAttributes

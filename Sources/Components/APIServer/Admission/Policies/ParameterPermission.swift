@@ -21,7 +21,7 @@ struct ParameterPermission: AdmissionStep {
             guard try await !self.authorizer.decide(self.question(user, about: kind)).isAllowed else { return }
             let objects = "all objects of the referenced paramKind (kind=\(kind.kind), apiVersion=\(kind.apiVersion))"
             let text = "user \(Self.text(user)) must have \"get\" permission on \(objects)"
-            throw Self.refusal(.forbidden("spec.paramKind", text), attributes)
+            throw Self.denial(.forbidden("spec.paramKind", text), attributes)
         }
         let old = attributes.old(as: Policy.Binding.self)?.spec
         guard let spec = attributes.object(as: Policy.Binding.self)?.spec, let reference = spec.paramRef,
@@ -39,7 +39,7 @@ struct ParameterPermission: AdmissionStep {
             ? "unable to get policy \(spec.policyName) to determine minimum required permissions and \(lack) for all "
                 + "groups, versions and resources"
             : "\(lack) on the object referenced by paramRef"
-        throw Self.refusal(.forbidden("spec.paramRef", text), attributes)
+        throw Self.denial(.forbidden("spec.paramRef", text), attributes)
     }
 
     /// Asks for all objects of a kind. What is not known yet could become anything, so it takes a wildcard.
@@ -54,7 +54,7 @@ struct ParameterPermission: AdmissionStep {
         return question
     }
 
-    private static func refusal(_ error: FieldError, _ attributes: AdmissionAttributes) -> StatusError {
+    private static func denial(_ error: FieldError, _ attributes: AdmissionAttributes) -> StatusError {
         .invalid(
             GroupKind(group: attributes.definition.group, kind: attributes.definition.kind),
             attributes.name,

@@ -22,36 +22,36 @@ struct PolicyEvaluation: Sendable {
 
     /// The result of the evaluation.
     struct Outcome: Sendable {
-        var refusals: [PolicyRefusal] = []
+        var denials: [PolicyDenial] = []
         /// Values for the audit log, by key.
         var annotations: [(key: String, value: String)] = []
         /// The errors of audit annotations that could not be evaluated. They deny the write whatever the binding's
         /// actions.
-        var annotationFaults: [String] = []
+        var annotationErrors: [String] = []
     }
 
     func evaluate(_ input: ExpressionInput) async throws -> Outcome {
         switch try await self.policy.conditions.evaluate(input) {
         case .doesNotMatch: return Outcome()
-        case .failed(let text): return Outcome(refusals: self.failure(text, 0))
+        case .failed(let text): return Outcome(denials: self.failure(text, 0))
         case .matches: break
         }
         var run = PolicyRun(policy: self.policy, input: input)
         var outcome = Outcome()
         do {
-            var results: [Result<CELValue, PolicyRun.Fault>] = []
+            var results: [Result<CELValue, PolicyRun.EvaluationError>] = []
             for validation in self.policy.rules.validations {
                 results.append(try await run.value(validation.condition))
             }
             for (index, result) in results.enumerated() {
                 let validation = self.policy.rules.validations[index]
                 switch result {
-                case .failure(let fault): outcome.refusals += self.failure(fault.text, index)
+                case .failure(let error): outcome.denials += self.failure(error.text, index)
                 case .success(.bool(true)): break
                 case .success:
                     let message = try await Self.message(validation, &run)
-                    let refusal = PolicyRefusal(reason: validation.source.reason, message: message, index: index)
-                    outcome.refusals.append(refusal)
+                    let denial = PolicyDenial(reason: validation.source.reason, message: message, index: index)
+                    outcome.denials.append(denial)
                 }
             }
             var notes = PolicyRun(policy: self.policy, input: input)
@@ -59,13 +59,13 @@ struct PolicyEvaluation: Sendable {
                 try await self.note(annotation, run: &notes, into: &outcome)
             }
         } catch is ExpressionBudget.Spent {
-            return Outcome(refusals: self.failure(ExpressionBudget.Spent.text, 0))
+            return Outcome(denials: self.failure(ExpressionBudget.Spent.text, 0))
         }
         return outcome
     }
 
-    private func failure(_ text: String, _ index: Int) -> [PolicyRefusal] {
-        self.policy.ignoresFailures ? [] : [PolicyRefusal(message: text, index: index)]
+    private func failure(_ text: String, _ index: Int) -> [PolicyDenial] {
+        self.policy.ignoresFailures ? [] : [PolicyDenial(message: text, index: index)]
     }
 
     /// The failure message: from `messageExpression`, else `message`, else the failed expression.
@@ -90,14 +90,14 @@ struct PolicyEvaluation: Sendable {
         into outcome: inout Outcome
     ) async throws {
         switch try await run.value(annotation.value) {
-        case .failure(let fault):
-            if !self.policy.ignoresFailures { outcome.annotationFaults.append(fault.text) }
+        case .failure(let error):
+            if !self.policy.ignoresFailures { outcome.annotationErrors.append(error.text) }
         case .success(.string(let text)):
             let value = text.trimmed
             if !value.isEmpty { outcome.annotations.append((annotation.key, value)) }
         case .success(.null): break
         case .success(let value):
-            outcome.annotationFaults.append(
+            outcome.annotationErrors.append(
                 "valueExpression '\(annotation.value.text)' resulted in unsupported return type: \(value.typeName). "
                     + "Return type must be either string or null."
             )

@@ -3,21 +3,21 @@ internal import KubernetesAPI
 /// Resolves the parameter objects that bindings pass to policies.
 struct PolicyParameters: Sendable {
     /// An error resolving the parameters, in Kubernetes' wording.
-    struct Fault: Error {
+    struct ParameterError: Error {
         var text: String
     }
 
     let stored: StoredObjects
 
     /// The storage codec of a policy's `paramKind`; nil when the policy has none.
-    /// - Throws: `Fault` when there is no such kind.
-    func codec(_ kind: AdmissionRegistrationV1.ParamKind?) throws(Fault) -> StorageCodec? {
+    /// - Throws: `ParameterError` when there is no such kind.
+    func codec(_ kind: AdmissionRegistrationV1.ParamKind?) throws(ParameterError) -> StorageCodec? {
         guard let kind else { return nil }
         let name = GroupVersionKind(apiVersion: kind.apiVersion, kind: kind.kind)
         guard let definition = self.stored.resources.resource(of: name), let codec = self.stored.codec(of: definition)
         else {
             let text = "\(kind.apiVersion), Kind=\(kind.kind)"
-            throw Fault(text: "failed to find resource referenced by paramKind: '\(text)'")
+            throw ParameterError(text: "failed to find resource referenced by paramKind: '\(text)'")
         }
         return codec
     }
@@ -32,12 +32,12 @@ struct PolicyParameters: Sendable {
         guard let codec, let kind, let reference else { return [nil] }
         let isNamespaced = codec.definition.isNamespaced
         if !isNamespaced, !reference.namespace.isEmpty {
-            throw Fault(text: "paramRef.namespace must not be provided for a cluster-scoped `paramKind`")
+            throw ParameterError(text: "paramRef.namespace must not be provided for a cluster-scoped `paramKind`")
         }
         let place = reference.namespace.isEmpty ? namespace : reference.namespace
         if isNamespaced, place.isEmpty {
             let text = "cannot use namespaced paramRef in policy binding that matches cluster-scoped resources"
-            throw Fault(text: text)
+            throw ParameterError(text: text)
         }
         let objects = self.stored.objects(codec)
         let found: [Message]
@@ -49,10 +49,10 @@ struct PolicyParameters: Sendable {
             found = try await objects.list(namespace: isNamespaced ? place : nil)
                 .filter { labels.matches($0.objectMeta.labels) }
         } else {
-            throw Fault(text: "one of name or selector must be provided")
+            throw ParameterError(text: "one of name or selector must be provided")
         }
         if found.isEmpty, reference.parameterNotFoundAction == .deny {
-            throw Fault(text: "no params found for policy binding with `Deny` parameterNotFoundAction")
+            throw ParameterError(text: "no params found for policy binding with `Deny` parameterNotFoundAction")
         }
         let wanted = GroupVersionKind(apiVersion: kind.apiVersion, kind: kind.kind)
         let schema = self.stored.resources.resource(of: wanted)?.schema ?? codec.definition.schema

@@ -4,7 +4,7 @@ internal import CEL
 /// Evaluates expressions of a policy that share the values of its variables and a cost budget.
 struct PolicyRun {
     /// An error evaluating an expression.
-    struct Fault: Error {
+    struct EvaluationError: Error {
         var text: String
     }
 
@@ -18,14 +18,16 @@ struct PolicyRun {
     }
 
     /// - Throws: `ExpressionBudget.Spent`, or an error that aborts the request.
-    mutating func value(_ expression: PolicyExpression) async throws -> Result<CELValue, Fault> {
+    mutating func value(_ expression: PolicyExpression) async throws -> Result<CELValue, EvaluationError> {
         switch expression.program {
-        case .failure(let fault): return .failure(Fault(text: "compilation error: \(fault.text)"))
+        case .failure(let error): return .failure(EvaluationError(text: "compilation error: \(error.text)"))
         case .success(let program):
             let outcome = try await self.input.evaluate(program)
             try self.budget.spend(self.variables.takeCost())
             try self.budget.spend(outcome.cost)
-            return outcome.result.mapError { Fault(text: "expression '\(expression.text)' resulted in error: \($0)") }
+            return outcome.result.mapError {
+                EvaluationError(text: "expression '\(expression.text)' resulted in error: \($0)")
+            }
         }
     }
 }

@@ -81,8 +81,8 @@ final class PolicySet<Policy: AdmissionPolicy>: Sendable {
         bindings: [Policy.Binding],
         for attributes: AdmissionAttributes
     ) async throws -> [Result<Invocation, Failure>] {
-        func failure(_ fault: PolicyParameters.Fault, binding: String?) -> [Result<Invocation, Failure>] {
-            let text = "failed to configure \(binding == nil ? "policy" : "binding"): \(fault.text)"
+        func failure(_ error: PolicyParameters.ParameterError, binding: String?) -> [Result<Invocation, Failure>] {
+            let text = "failed to configure \(binding == nil ? "policy" : "binding"): \(error.text)"
             return policy.ignoresFailures ? [] : [.failure(Failure(policy: policy.name, binding: binding, text: text))]
         }
         let matcher = AdmissionMatcher(stored: self.stored)
@@ -90,7 +90,7 @@ final class PolicySet<Policy: AdmissionPolicy>: Sendable {
         guard let definition = try await matcher.match(policy.criteria, attributes) else { return [] }
         let kind = policy.policy.spec.paramKind
         let codec: StorageCodec?
-        do throws(PolicyParameters.Fault) {
+        do throws(PolicyParameters.ParameterError) {
             codec = try parameters.codec(kind)
         } catch {
             return failure(error, binding: nil)
@@ -113,8 +113,8 @@ final class PolicySet<Policy: AdmissionPolicy>: Sendable {
                 found += values.map {
                     .success(Invocation(policy: policy, binding: binding, params: $0, definition: definition))
                 }
-            } catch let fault as PolicyParameters.Fault {
-                found += failure(fault, binding: binding.metadata.name)
+            } catch let error as PolicyParameters.ParameterError {
+                found += failure(error, binding: binding.metadata.name)
             }
         }
         return found

@@ -5,7 +5,7 @@ internal import Synchronization
 /// The variable `variables` of a policy's expressions: each is evaluated when it is first asked for, once.
 final class PolicyVariables: CELObject {
     /// A variable by its name, or why it cannot be compiled.
-    typealias Programs = [String: Result<CELProgram, AdmissionCompiler.Fault>]
+    typealias Programs = [String: Result<CELProgram, AdmissionCompiler.CompileError>]
 
     private struct State {
         var values: [String: Result<CELValue, CELEvaluationError>] = [:]
@@ -40,11 +40,11 @@ final class PolicyVariables: CELObject {
 
     private func evaluate(
         _ name: String,
-        _ program: Result<CELProgram, AdmissionCompiler.Fault>
+        _ program: Result<CELProgram, AdmissionCompiler.CompileError>
     ) -> Result<CELValue, CELEvaluationError> {
         switch program {
-        case .failure(let fault):
-            return .failure(.message("composited variable \(GoSyntax.quoted(name)) fails to compile: \(fault.text)"))
+        case .failure(let error):
+            return .failure(.message("composited variable \(GoSyntax.quoted(name)) fails to compile: \(error.text)"))
         case .success(let program):
             // A variable sees those before it through the same value.
             let outcome = program.evaluate(self.input.merging(["variables": .object(self)]) { $1 })

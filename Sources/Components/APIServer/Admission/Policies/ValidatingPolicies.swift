@@ -22,26 +22,26 @@ struct ValidatingPolicies: AdmissionStep {
             authorizer: self.authorizer,
             stored: self.policies.stored
         )
-        var refusal: StatusError?
+        var denial: StatusError?
         var annotations: [String: [String]] = [:]
         for result in invocations {
             switch result {
             case .failure(let failure):
-                let refused = PolicyRefusal(message: failure.text)
-                refusal = refusal ?? refused.error(failure.policy, binding: failure.binding, attributes)
+                let refused = PolicyDenial(message: failure.text)
+                denial = denial ?? refused.error(failure.policy, binding: failure.binding, attributes)
             case .success(let invocation):
                 let input = invocation.input(try await inputs.of(attributes, as: invocation.definition).input)
                 let outcome = try await PolicyEvaluation(policy: invocation.policy).evaluate(input)
                 let policy = invocation.policy.name
                 let refused = Self.act(on: outcome, policy: policy, binding: invocation.binding, attributes: attributes)
-                refusal = refusal ?? refused
+                denial = denial ?? refused
                 for (key, value) in outcome.annotations where annotations["\(policy)/\(key)"]?.contains(value) != true {
                     annotations["\(policy)/\(key)", default: []].append(Self.cut(value))
                 }
             }
         }
         for (key, values) in annotations { attributes.notes.annotate(key, values.joined(separator: ", ")) }
-        if let refusal { throw refusal }
+        if let denial { throw denial }
     }
 
     /// Applies the binding's `validationActions` to the failed validations. Returns the first denial, if any.
@@ -53,25 +53,25 @@ struct ValidatingPolicies: AdmissionStep {
     ) -> StatusError? {
         let name = binding.metadata.name
         var refused: StatusError?
-        for refusal in outcome.refusals {
+        for denial in outcome.denials {
             for action in binding.spec.validationActions {
                 switch action {
-                case .deny: refused = refused ?? refusal.error(policy, binding: name, attributes)
-                case .audit: Self.note(refusal, policy: policy, binding: binding, attributes: attributes)
+                case .deny: refused = refused ?? denial.error(policy, binding: name, attributes)
+                case .audit: Self.note(denial, policy: policy, binding: binding, attributes: attributes)
                 default:
                     let start = "Validation failed for ValidatingAdmissionPolicy '\(policy)' with binding '\(name)'"
-                    attributes.notes.warn("\(start): \(refusal.message)")
+                    attributes.notes.warn("\(start): \(denial.message)")
                 }
             }
         }
-        for text in outcome.annotationFaults {
-            refused = refused ?? PolicyRefusal(message: text).error(policy, binding: name, attributes)
+        for text in outcome.annotationErrors {
+            refused = refused ?? PolicyDenial(message: text).error(policy, binding: name, attributes)
         }
         return refused
     }
 
     private static func note(
-        _ refusal: PolicyRefusal,
+        _ denial: PolicyDenial,
         policy: String,
         binding: Binding,
         attributes: AdmissionAttributes
@@ -79,8 +79,8 @@ struct ValidatingPolicies: AdmissionStep {
         guard attributes.notes.annotations[Self.failureKey] == nil else { return }
         let value: JSONValue = .array([
             .object([
-                "message": .string(refusal.message), "policy": .string(policy),
-                "binding": .string(binding.metadata.name), "expressionIndex": .integer(Int64(refusal.index)),
+                "message": .string(denial.message), "policy": .string(policy),
+                "binding": .string(binding.metadata.name), "expressionIndex": .integer(Int64(denial.index)),
                 "validationActions": .array(binding.spec.validationActions.map { .string($0.rawValue) }),
             ])
         ])

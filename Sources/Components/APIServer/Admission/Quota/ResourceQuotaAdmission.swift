@@ -57,9 +57,9 @@ struct ResourceQuotaAdmission: AdmissionStep {
     private static func checkCompleteness(_ quota: CoreV1.ResourceQuota, _ attributes: AdmissionAttributes) throws {
         let limited = Self.limited(quota, attributes)
         if let pod = attributes.object(as: CoreV1.Pod.self),
-            let fault = QuotaConstraint.fault(of: pod.spec, limited: limited)
+            let violation = QuotaConstraint.violation(of: pod.spec, limited: limited)
         {
-            throw attributes.forbidden("failed quota: \(quota.metadata.name): \(fault)")
+            throw attributes.forbidden("failed quota: \(quota.metadata.name): \(violation)")
         }
         guard limited.allSatisfy({ quota.status.used[$0] != nil }) else {
             throw attributes.forbidden(

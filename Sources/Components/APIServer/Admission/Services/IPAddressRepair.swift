@@ -12,7 +12,7 @@ struct IPAddressRepair {
     private let ranges: [CIDR]
     /// The IPAddresses to store, each with the revision of the one that it replaces, or 0.
     private(set) var writes: [(record: NetworkingV1.IPAddress, replaced: Int64)] = []
-    /// The faults that only creating a Service again can repair.
+    /// The problems that only creating a Service again can repair.
     private(set) var problems: Set<String> = []
 
     /// - Parameter ranges: those of all ServiceCIDRs.

@@ -12,7 +12,7 @@ struct ValidatingWebhooks: AdmissionStep {
         let hooks = WebhookHook.all(self.configurations.all)
         guard !hooks.isEmpty else { return }
         let seen = attributes
-        let refusals = try await withThrowingTaskGroup(of: (Int, StatusError?).self) { group in
+        let denials = try await withThrowingTaskGroup(of: (Int, StatusError?).self) { group in
             var views: [AdmissionView] = []
             for (index, hook) in hooks.enumerated() {
                 guard let view = try await self.matcher.match(hook, seen, known: views) else { continue }
@@ -27,11 +27,11 @@ struct ValidatingWebhooks: AdmissionStep {
                 }
             }
             return try await seen.notes.excusing {
-                var refusals: [Int: StatusError] = [:]
-                while let (index, refusal) = try await group.next() { refusals[index] = refusal }
-                return refusals
+                var denials: [Int: StatusError] = [:]
+                while let (index, denial) = try await group.next() { denials[index] = denial }
+                return denials
             }
         }
-        if let first = refusals.min(by: { $0.key < $1.key }) { throw first.value }
+        if let first = denials.min(by: { $0.key < $1.key }) { throw first.value }
     }
 }

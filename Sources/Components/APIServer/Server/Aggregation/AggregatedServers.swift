@@ -22,7 +22,7 @@ struct AggregatedServers: Sendable {
         )
         var peer = RemoteServers.Peer(
             url: HTTPURL(isSecure: true, host: location.host, port: location.port, path: path),
-            authorityPEM: service.spec.caBundle.isEmpty ? nil : String(decoding: service.spec.caBundle, as: UTF8.self),
+            caPEM: service.spec.caBundle.isEmpty ? nil : String(decoding: service.spec.caBundle, as: UTF8.self),
             serverName: "\(reference.name).\(reference.namespace).svc"
         )
         peer.trustsAnyone = service.spec.insecureSkipTLSVerify

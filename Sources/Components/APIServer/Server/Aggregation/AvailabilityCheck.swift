@@ -24,12 +24,12 @@ struct AvailabilityCheck: Sendable {
 
     func outcome(of service: APIService) async -> Outcome {
         guard let reference = service.spec.service else { return .local }
-        if let fault = await self.fault(reference) { return fault }
+        if let failure = await self.failure(reference) { return failure }
         return await self.ask(service)
     }
 
     /// Any problem with the backing Service and its endpoints, as recorded in the API.
-    private func fault(_ reference: APIRegistrationV1.ServiceReference) async -> Outcome? {
+    private func failure(_ reference: APIRegistrationV1.ServiceReference) async -> Outcome? {
         let name = reference.name
         let namespace = reference.namespace
         let shown = "service/\(name) in \(GoSyntax.quoted(namespace))"

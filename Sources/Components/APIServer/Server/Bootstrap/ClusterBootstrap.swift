@@ -82,7 +82,7 @@ struct ClusterBootstrap: Sendable {
                     failure = error
                 }
             }
-            Loop.setObstacle(to: "keep objects", failure.map { "failed to reconcile bootstrap objects: \($0)" })
+            Loop.setBlocker(to: "keep objects", failure.map { "failed to reconcile bootstrap objects: \($0)" })
         }
     }
 

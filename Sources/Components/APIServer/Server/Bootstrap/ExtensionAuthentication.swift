@@ -16,7 +16,7 @@ struct ExtensionAuthentication: Sendable {
         var data: [String: String] = [:]
         data["client-ca-file"] = self.clientAuthority
         guard let proxy else { return data }
-        data["requestheader-client-ca-file"] = proxy.authorityPEM
+        data["requestheader-client-ca-file"] = proxy.caPEM
         data["requestheader-allowed-names"] = Self.list(proxy.allowedNames.sorted())
         data["requestheader-username-headers"] = Self.list(proxy.usernameHeaders)
         data["requestheader-group-headers"] = Self.list(proxy.groupHeaders)

@@ -140,7 +140,7 @@ struct HealthEndpoint: Sendable {
         if isReadiness {
             // A read-only store fails this check, as it does etcd's `/health`. Liveness is not affected, because a
             // restart would free no space.
-            let problem = problem ?? self.store.writeObstacle
+            let problem = problem ?? self.store.writeBlocker
             checks.append(("etcd-readiness", problem == nil, "etcd failed: \(problem ?? "")"))
         }
         // Unreachable KMS plugins do not affect liveness, because a restart would not help.

@@ -17,11 +17,11 @@ struct WebhookCheckEndpoint: Sendable {
         let webhooks = self.admissionWebhooks + self.conversionWebhooks
         // An operator may have hundreds of CRDs with the same webhook.
         let targets = Array(Set(webhooks.map(\.target)))
-        let faults = await targets.mapAtOnce { await WebhookServices(stored: self.stored).fault(of: $0) }
-        let faultByTarget = Dictionary(uniqueKeysWithValues: zip(targets, faults)).compactMapValues(\.self)
+        let failures = await targets.mapAtOnce { await WebhookServices(stored: self.stored).failure(of: $0) }
+        let failureByTarget = Dictionary(uniqueKeysWithValues: zip(targets, failures)).compactMapValues(\.self)
         let checks = webhooks.map { check, target in
             var check = check
-            check.fault = faultByTarget[target]
+            check.failure = failureByTarget[target]
             return check.json
         }
         return ServerResponse(contentType: "application/json", bytes: JSONValue.array(checks).encoded)

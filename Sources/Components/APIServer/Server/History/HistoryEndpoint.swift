@@ -48,8 +48,8 @@ struct HistoryEndpoint: Sendable {
 
     private func past(_ request: ServerRequest) async throws -> ServerResponse {
         guard self.history.isOn else { throw Self.off }
-        let refusal = try await HistoryRight.refusal(of: request.user, in: request.info.namespace, by: self.authorizer)
-        if let refusal { throw refusal }
+        let denial = try await HistoryRight.denial(of: request.user, in: request.info.namespace, by: self.authorizer)
+        if let denial { throw denial }
         let timeline = try await self.history.timeline()
         let service = self.resources.service
         let earliest = try await self.earliestRevision(for: request)
@@ -118,7 +118,7 @@ struct HistoryEndpoint: Sendable {
         var question = AuthorizationRequest(request)
         question.namespace = ""
         guard try await self.authorizer.decide(question).isAllowed else { return false }
-        return try await HistoryRight.refusal(of: request.user, in: "", by: self.authorizer) == nil
+        return try await HistoryRight.denial(of: request.user, in: "", by: self.authorizer) == nil
     }
 
     private func extent(_ query: QueryParameters) async throws -> ServerResponse {

@@ -19,8 +19,8 @@ package enum HistoryRight {
         }
     }
 
-    /// Returns the refusal if a user lacks the right in a namespace, or in all of them if its name is empty.
-    static func refusal(of user: User, in namespace: String, by authorizer: any Authorizer) async throws -> StatusError?
+    /// Returns the denial if a user lacks the right in a namespace, or in all of them if its name is empty.
+    static func denial(of user: User, in namespace: String, by authorizer: any Authorizer) async throws -> StatusError?
     {
         var question = AuthorizationRequest(user: user, verb: Self.verb)
         question.group = Self.group

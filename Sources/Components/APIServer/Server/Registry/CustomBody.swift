@@ -26,9 +26,9 @@ enum CustomBody {
         duplicates: JSONBody.Duplicates,
         of definition: ResourceDefinition,
         query: QueryParameters,
-        refusal: ((String) -> StatusError)? = nil
+        makeError: ((String) -> StatusError)? = nil
     ) throws -> RequestBody.Decoded {
-        let refusal = refusal ?? { Self.unreadable(value, definition: definition, cause: $0) }
+        let makeError = makeError ?? { Self.unreadable(value, definition: definition, cause: $0) }
         guard let custom = definition.custom else { throw StatusError.unknownPath }
         try RequestBody.check(apiVersion: value["apiVersion"]?.string ?? "", against: definition.apiVersion)
         var unknown: [String] = []
@@ -36,9 +36,9 @@ enum CustomBody {
         do {
             object = try custom.read(value, unknownFields: &unknown)
         } catch {
-            throw refusal(error.message)
+            throw makeError(error.message)
         }
-        return try JSONBody.judge(object, unknown: unknown, duplicates: duplicates, query: query, refusal: refusal)
+        return try JSONBody.judge(object, unknown: unknown, duplicates: duplicates, query: query, makeError: makeError)
     }
 
     private static func unreadable(_ value: JSONValue, definition: ResourceDefinition, cause: String) -> StatusError {

@@ -21,32 +21,32 @@ enum JSONBody {
         return try Self.decode(value, duplicates: duplicates, as: schema, query: query)
     }
 
-    /// - Parameter refusal: makes the error for a cause; nil uses the usual error for request bodies.
+    /// - Parameter makeError: makes the error for a cause; nil uses the usual error for request bodies.
     static func decode(
         _ value: JSONValue,
         duplicates: Duplicates = Duplicates(),
         as schema: MessageSchema,
         query: QueryParameters,
-        refusal: ((String) -> StatusError)? = nil
+        makeError: ((String) -> StatusError)? = nil
     ) throws -> RequestBody.Decoded {
         let kind = value["kind"]?.string.flatMap { $0.isEmpty ? nil : $0 } ?? schema.shortName
         let apiVersion = value["apiVersion"]?.string ?? schema.apiVersion
-        let refusal =
-            refusal ?? { RequestBody.unreadable(kind, apiVersion: apiVersion, expected: schema.shortName, cause: $0) }
-        try RequestBody.check(kind, apiVersion, against: schema, refusal: refusal)
+        let makeError =
+            makeError ?? { RequestBody.unreadable(kind, apiVersion: apiVersion, expected: schema.shortName, cause: $0) }
+        try RequestBody.check(kind, apiVersion, against: schema, makeError: makeError)
         var decoder = MessageJSONDecoder()
         let object: Message
         do {
             object = try decoder.decode(value, as: schema)
         } catch {
-            throw refusal(error.message)
+            throw makeError(error.message)
         }
         return try Self.judge(
             object,
             unknown: decoder.unknownFields,
             duplicates: duplicates,
             query: query,
-            refusal: refusal
+            makeError: makeError
         )
     }
 
@@ -56,7 +56,7 @@ enum JSONBody {
         unknown: [String],
         duplicates: Duplicates,
         query: QueryParameters,
-        refusal: (String) -> StatusError
+        makeError: (String) -> StatusError
     ) throws -> RequestBody.Decoded {
         // A field that is both unknown and duplicate is reported only as unknown.
         let known = duplicates.json.filter { !unknown.contains($0) }
@@ -71,7 +71,7 @@ enum JSONBody {
                 errors.insert(YAMLReader.unmarshalErrors(duplicates.yaml), at: 0)
             }
             guard errors.isEmpty else {
-                throw refusal("strict decoding error: " + errors.joined(separator: ", "))
+                throw makeError("strict decoding error: " + errors.joined(separator: ", "))
             }
             return RequestBody.Decoded(object: object, warnings: [])
         }

@@ -18,7 +18,7 @@ enum RequestBody {
         /// Warnings from the request's field validation.
         var warnings: [String]
 
-        /// Returns the object, and leaves the warnings for the answer to a request. They often explain a refusal, too.
+        /// Returns the object, and leaves the warnings for the answer to a request. They often explain an error, too.
         func object(warning request: ServerRequest) -> Message {
             self.warnings.forEach(request.notes.warn)
             return self.object
@@ -81,7 +81,7 @@ enum RequestBody {
         _ kind: String,
         _ apiVersion: String,
         against schema: MessageSchema,
-        refusal: (String) -> StatusError
+        makeError: (String) -> StatusError
     ) throws {
         let apiVersion = apiVersion.isEmpty ? schema.apiVersion : apiVersion
         guard kind != schema.shortName || apiVersion != schema.apiVersion else { return }
@@ -90,13 +90,13 @@ enum RequestBody {
         let given = GroupVersionKind(apiVersion: apiVersion, kind: kind)
         guard ResourceRegistry.schema(of: given) != nil else {
             let cause = "no kind \"\(kind)\" is registered for version \"\(apiVersion)\" in scheme \"\(Self.scheme)\""
-            throw refusal(cause)
+            throw makeError(cause)
         }
         guard kind == schema.shortName else {
             let group = GroupVersionKind(apiVersion: schema.apiVersion, kind: kind).group
             let package = group.isEmpty ? "core" : String(group.prefix { $0 != "." })
             let cause = "converting (\(given.version).\(kind)) to (\(package).\(schema.shortName)): unknown conversion"
-            throw refusal(cause)
+            throw makeError(cause)
         }
         try Self.check(apiVersion: apiVersion, against: schema.apiVersion)
     }

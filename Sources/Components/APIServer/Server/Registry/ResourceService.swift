@@ -44,10 +44,10 @@ final class ResourceService: Sendable {
         guard let definition = self.resources.resource(name) else { throw StatusError.unknownPath }
         guard info.isPath(of: definition) else { throw StatusError.unknownPath }
         guard let codec = self.stored.codec(of: definition) else { throw StatusError.unknownPath }
-        let faults = NameRules.pathSegment(info.name)
-        guard faults.isEmpty else {
+        let problems = NameRules.pathSegment(info.name)
+        guard problems.isEmpty else {
             let name = GoSyntax.quoted(info.name)
-            throw StatusError.badRequest("Name parameter invalid: \(name): \(faults.joined(separator: ";"))")
+            throw StatusError.badRequest("Name parameter invalid: \(name): \(problems.joined(separator: ";"))")
         }
         return ResourceCall(
             definition: definition,

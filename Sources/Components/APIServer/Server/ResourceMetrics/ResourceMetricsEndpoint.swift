@@ -21,7 +21,7 @@ struct ResourceMetricsEndpoint: Sendable {
             throw StatusError.methodNotAllowed
         }
         guard let representation = Negotiation.choose(request, forms: [.table, .partialMetadata]) else {
-            throw Negotiation.refusal(request)
+            throw Negotiation.notAcceptable(request)
         }
         try Negotiation.check(representation.form, of: request, for: definition)
         let selector = try ObjectSelector(request, definition, namespace: info.namespace, name: info.name)

@@ -38,7 +38,7 @@ enum Negotiation {
     static func choose(for call: ResourceCall, hasMessage: Bool) throws -> Representation {
         let forms: Forms = [.table, .partialMetadata]
         guard let representation = Self.choose(call.request, forms: forms, hasMessage: hasMessage) else {
-            throw Self.refusal(call)
+            throw Self.notAcceptable(call)
         }
         try Self.check(representation.form, of: call.request, for: call.definition)
         return representation
@@ -68,16 +68,16 @@ enum Negotiation {
     }
 
     /// The error for a request whose `Accept` header cannot be satisfied.
-    static func refusal(_ call: ResourceCall) -> StatusError {
+    static func notAcceptable(_ call: ResourceCall) -> StatusError {
         guard call.definition.custom == nil else {
             return .notAcceptable(accepted: RequestBody.accepted(of: call.definition))
         }
-        return Self.refusal(call.request)
+        return Self.notAcceptable(call.request)
     }
 
     /// Returns the 406 error for built-in kinds, for which Kubernetes checks media types first and then their
     /// parameters.
-    static func refusal(_ request: ServerRequest) -> StatusError {
+    static func notAcceptable(_ request: ServerRequest) -> StatusError {
         let names = MediaRange.list(request.headers.first("accept")).map(\.name)
         guard !names.contains(where: { RequestBody.accepted.contains($0) || $0 == "*/*" }) else {
             return .notAcceptable(accepted: RequestBody.accepted)

@@ -106,12 +106,14 @@ final class APIRouter: Sendable {
             let user = try await self.impersonation.user(of: request)
             let author = user == request.user ? user.name : "\(request.user.name) as \(user.name)"
             request.user = user
-            guard request.method != "GET" else { return try await self.respondInTurn(request) }
+            guard request.method != "GET" else { return try await self.respondWithFlowControl(request) }
             return try await StoreHistory.$user.withValue(author) {
                 guard let undone = try request.query.integer("undoes") else {
-                    return try await self.respondInTurn(request)
+                    return try await self.respondWithFlowControl(request)
                 }
-                return try await StoreHistory.$undone.withValue(undone) { try await self.respondInTurn(request) }
+                return try await StoreHistory.$undone.withValue(undone) {
+                    try await self.respondWithFlowControl(request)
+                }
             }
         } catch {
             return StatusResponse.make(error, for: request)
@@ -130,7 +132,7 @@ final class APIRouter: Sendable {
     /// Responds once flow control admits the request. A watch holds its seats until it has begun, and other
     /// long-running requests need none. All others hold theirs until the response is sent, as Kubernetes' handlers do
     /// while they write. That also bounds the memory of responses that nobody reads.
-    private func respondInTurn(_ request: ServerRequest) async throws -> ServerResponse {
+    private func respondWithFlowControl(_ request: ServerRequest) async throws -> ServerResponse {
         guard let flow = self.flow, !request.info.isLongRunning || request.info.verb == "watch" else {
             return try await self.respond(request)
         }

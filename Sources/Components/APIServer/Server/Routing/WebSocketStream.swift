@@ -30,8 +30,8 @@ struct WebSocketStream: ResponseStream {
         let socket: WebSocketConnection
         do {
             socket = try await WebSocketUpgrade.accept(request, response, subprotocol: subprotocol)
-        } catch let refusal as WebSocketUpgrade.Refusal {
-            throw StatusError.badRequest(refusal.message)
+        } catch let error as WebSocketUpgrade.HandshakeError {
+            throw StatusError.badRequest(error.message)
         }
         let stream = Self(socket: socket, response: response, content: content, subprotocol: subprotocol)
         await race {

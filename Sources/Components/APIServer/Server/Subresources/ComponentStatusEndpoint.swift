@@ -21,7 +21,7 @@ struct ComponentStatusEndpoint: Sendable {
             request.info.subresource.isEmpty
         else { throw StatusError.methodNotAllowed }
         guard let representation = Negotiation.choose(request, forms: [.table, .partialMetadata]) else {
-            throw Negotiation.refusal(request)
+            throw Negotiation.notAcceptable(request)
         }
         try Negotiation.check(representation.form, of: request, for: definition)
         request.notes.warn("v1 ComponentStatus is deprecated in v1.19+")

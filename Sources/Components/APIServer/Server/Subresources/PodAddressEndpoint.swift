@@ -25,7 +25,9 @@ struct PodAddressEndpoint: Sendable {
         guard terms.allSatisfy({ $0.hasPrefix("status.phase") }) else {
             throw StatusError.badRequest("the only field selector of podaddresses is status.phase")
         }
-        guard var representation = Negotiation.choose(request, forms: []) else { throw Negotiation.refusal(request) }
+        guard var representation = Negotiation.choose(request, forms: []) else {
+            throw Negotiation.notAcceptable(request)
+        }
         representation.isPodAddress = true
         var forPods = request
         forPods.info.group = ""

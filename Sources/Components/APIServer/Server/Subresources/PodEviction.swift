@@ -140,7 +140,7 @@ struct PodEviction: Sendable {
         _ = try await self.service.stored.of(PolicyV1.PodDisruptionBudget.self)?
             .update(namespace: budget.metadata.namespace, name: budget.metadata.name, isDryRun: isDryRun) { object in
                 var budget = PolicyV1.PodDisruptionBudget(underlying: object)
-                if let refusal = Self.refusal(budget) { throw refusal }
+                if let denial = Self.denial(budget) { throw denial }
                 budget.status.disruptionsAllowed -= 1
                 if budget.status.disruptionsAllowed == 0 { budget.status.updateCondition(now: now) }
                 budget.status.disruptedPods[pod.metadata.name] = MetaV1.Time(now)
@@ -149,7 +149,7 @@ struct PodEviction: Sendable {
     }
 
     /// The error if the PodDisruptionBudget allows no disruption now; nil if it allows one.
-    private static func refusal(_ budget: PolicyV1.PodDisruptionBudget) -> StatusError? {
+    private static func denial(_ budget: PolicyV1.PodDisruptionBudget) -> StatusError? {
         let status = budget.status
         if status.observedGeneration < budget.metadata.generation { return Self.unsettled(budget) }
         if status.disruptionsAllowed < 0 { return Self.forbidden(budget, "pdb disruptions allowed is negative") }
@@ -161,23 +161,23 @@ struct PodEviction: Sendable {
         }
         guard status.disruptionsAllowed == 0 else { return nil }
         return Self.tooMany(
-            "The disruption budget \(budget.metadata.name) \(Self.obstacle(status))",
+            "The disruption budget \(budget.metadata.name) \(Self.denialCause(status))",
             retryAfterSeconds: 0
         )
     }
 
     /// The reason why a budget allows no disruption, as the end of a sentence.
-    private static func obstacle(_ status: PolicyV1.PodDisruptionBudgetStatus) -> String {
-        let refusal = "does not allow evicting pods currently"
+    private static func denialCause(_ status: PolicyV1.PodDisruptionBudgetStatus) -> String {
+        let denial = "does not allow evicting pods currently"
         let condition = status.conditions.first { $0.type == "DisruptionAllowed" }
             .flatMap { $0.status == .false && !$0.message.isEmpty ? $0 : nil }
         if let condition, condition.reason == "SyncFailed" {
-            return "\(refusal) because it failed sync: \(condition.message)"
+            return "\(denial) because it failed sync: \(condition.message)"
         }
         if status.currentHealthy <= status.desiredHealthy {
             return "needs \(status.desiredHealthy) healthy pods and has \(status.currentHealthy) currently"
         }
-        return condition.map { "\(refusal) (\($0.reason)): \($0.message)" } ?? refusal
+        return condition.map { "\(denial) (\($0.reason)): \($0.message)" } ?? denial
     }
 
     private static func unsettled(_ budget: PolicyV1.PodDisruptionBudget) -> StatusError {

@@ -130,7 +130,7 @@ final class SubresourceRouter: Sendable {
 
     private static func representation(_ request: ServerRequest, forms: Negotiation.Forms) throws -> Representation {
         guard let representation = Negotiation.choose(request, forms: forms) else {
-            throw Negotiation.refusal(request)
+            throw Negotiation.notAcceptable(request)
         }
         return representation
     }

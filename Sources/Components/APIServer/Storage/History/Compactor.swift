@@ -47,7 +47,7 @@ struct Compactor: Sendable {
     /// Drops what lies before `horizon`, unless the history retains it.
     func compact(horizon: Int64) async throws {
         self.history.horizon.store(horizon, ordering: .relaxed)
-        guard self.store.writeObstacle == nil else { return try await self.dropHistory(before: horizon) }
+        guard self.store.writeBlocker == nil else { return try await self.dropHistory(before: horizon) }
         let timeline = try await self.history.timeline()
         let end = max(timeline.archived.upperBound, min(horizon, timeline.affordableRevision))
         do {

@@ -57,13 +57,13 @@ struct RecordedStore: StoreLayer {
     /// can keep up with every writer, and the present needs the space more than the past does.
     private func makingRoom<Outcome>(for write: () async throws -> Outcome) async throws -> Outcome {
         let clock = self.history.clock
-        var firstRefusal: Instant?
+        var firstRejection: Instant?
         while true {
             do {
                 return try await write()
             } catch let error as StoreError where error.code == .noSpace {
-                let since = firstRefusal ?? clock.steady()
-                firstRefusal = since
+                let since = firstRejection ?? clock.steady()
+                firstRejection = since
                 guard clock.steady() - since < Self.roomTimeout, try await self.base.makeRoom() else { throw error }
                 try await clock.sleep(for: Self.roomInterval)
             }

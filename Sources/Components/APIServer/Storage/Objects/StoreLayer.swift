@@ -12,7 +12,7 @@ extension StoreLayer {
 
     func currentRevision() async throws -> Int64 { try await self.base.currentRevision() }
 
-    var writeObstacle: String? { self.base.writeObstacle }
+    var writeBlocker: String? { self.base.writeBlocker }
 
     func makeRoom() async throws -> Bool { try await self.base.makeRoom() }
 

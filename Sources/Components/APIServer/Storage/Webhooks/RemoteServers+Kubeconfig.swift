@@ -9,7 +9,7 @@ extension RemoteServers.Peer {
         let connection = try Kubeconfig(yaml: yaml).connection()
         try self.init(
             external: connection.server,
-            authorityPEM: connection.certificateAuthorityPEM,
+            caPEM: connection.caPEM,
             serverName: connection.tlsServerName
         )
         self.certificate = connection.clientKeyPair.map {

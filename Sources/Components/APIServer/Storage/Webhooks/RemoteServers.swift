@@ -11,7 +11,7 @@ final class RemoteServers: Sendable {
     struct Peer: Hashable, Sendable {
         var url: HTTPURL
         /// The CA bundle (PEM); nil uses the operating system's root CAs.
-        var authorityPEM: String?
+        var caPEM: String?
         /// The name that the server's certificate must bear, if not the URL's host.
         var serverName: String?
         /// The client certificate that this server presents, if any.
@@ -23,15 +23,15 @@ final class RemoteServers: Sendable {
         /// The proxy to use whatever those variables say.
         var proxy: HTTPProxy?
 
-        init(url: HTTPURL, authorityPEM: String? = nil, serverName: String? = nil) {
+        init(url: HTTPURL, caPEM: String? = nil, serverName: String? = nil) {
             self.url = url
-            self.authorityPEM = authorityPEM
+            self.caPEM = caPEM
             self.serverName = serverName
         }
 
         /// Describes the server at a URL that a user gave.
-        init(external url: String, authorityPEM: String? = nil, serverName: String? = nil) throws {
-            self.init(url: try HTTPURL(remote: url), authorityPEM: authorityPEM, serverName: serverName)
+        init(external url: String, caPEM: String? = nil, serverName: String? = nil) throws {
+            self.init(url: try HTTPURL(remote: url), caPEM: caPEM, serverName: serverName)
             self.isExternal = true
         }
     }
@@ -152,7 +152,7 @@ final class RemoteServers: Sendable {
 
     private static func tls(_ peer: Peer) -> TLSClientConfiguration {
         let trust: TLSClientConfiguration.Trust =
-            if peer.trustsAnyone { .anyone } else { peer.authorityPEM.map { .authorities(pem: $0) } ?? .system }
+            if peer.trustsAnyone { .anyone } else { peer.caPEM.map { .authorities(pem: $0) } ?? .system }
         var tls = TLSClientConfiguration(trust: trust, serverName: peer.serverName)
         tls.certificate = peer.certificate
         return tls

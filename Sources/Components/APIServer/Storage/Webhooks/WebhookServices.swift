@@ -47,7 +47,7 @@ struct WebhookServices: Sendable {
     /// Returns the reason why a server cannot be called; nil if it gives any answer, or hangs up after the handshake.
     ///
     /// It asks `OPTIONS *` (RFC 9110 §9.3.7), which Go's servers answer without troubling the webhook's handler.
-    func fault(of target: Target) async -> String? {
+    func failure(of target: Target) async -> String? {
         do {
             if let reference = target.service, let service = try await self.proxiedService(reference) {
                 // A connection would wake it.
@@ -96,7 +96,7 @@ struct WebhookServices: Sendable {
 
     private func peer(_ target: Target) async throws -> RemoteServers.Peer {
         let authority = target.caBundle.isEmpty ? nil : String(decoding: target.caBundle, as: UTF8.self)
-        if let text = target.url { return try RemoteServers.Peer(external: text, authorityPEM: authority) }
+        if let text = target.url { return try RemoteServers.Peer(external: text, caPEM: authority) }
         guard let service = target.service else {
             throw StatusError.internalError("webhook has neither URL nor service")
         }
@@ -105,7 +105,7 @@ struct WebhookServices: Sendable {
         let resolver = ServiceResolver(stored: self.stored, usesEndpoints: self.stored.routesToEndpoints)
         let location = try await resolver.location(namespace: namespace, name: name, port: service.port ?? 443)
         let url = HTTPURL(isSecure: true, host: location.host, port: location.port, path: service.path ?? "/")
-        return RemoteServers.Peer(url: url, authorityPEM: authority, serverName: "\(name).\(namespace).svc")
+        return RemoteServers.Peer(url: url, caPEM: authority, serverName: "\(name).\(namespace).svc")
     }
 }
 

@@ -14,7 +14,7 @@ final class PeerClient: Sendable {
         var connections: [PeerConnection]?
         var lastFailure: String?
         /// The reason why an image that other nodes have was not taken from them.
-        var remark: String?
+        var note: String?
         var holders: [ImageDigest: Set<ImagePeer>] = [:]
         var senders: Set<ImagePeer> = []
         var fetchedBytes: Int64 = 0
@@ -38,9 +38,9 @@ final class PeerClient: Sendable {
 
     /// Adds to a pull's error why the other nodes did not help, if one of them has the image or may have it.
     func explain(_ error: any Error) -> any Error {
-        let remark = self.state.withLock { $0.remark ?? $0.lastFailure.map { "not all nodes answered: \($0)" } }
-        guard var failure = error as? RuntimeError, let remark else { return error }
-        failure.message = "\(failure); \(remark)"
+        let note = self.state.withLock { $0.note ?? $0.lastFailure.map { "not all nodes answered: \($0)" } }
+        guard var failure = error as? RuntimeError, let note else { return error }
+        failure.message = "\(failure); \(note)"
         failure.cause = nil
         return failure
     }
@@ -63,7 +63,7 @@ final class PeerClient: Sendable {
             answer.name.map { ImageSharing.Offer(node: node, name: $0) }
         }
         let choice = self.settings.mode.choose(among: offers, for: reference)
-        let remark: String? =
+        let note: String? =
             switch choice {
             case .conflict(let nodes):
                 "\(Self.names(nodes)) have different images of this name: use a new tag, or remove the outdated one"
@@ -72,7 +72,7 @@ final class PeerClient: Sendable {
                     + "import it on a control plane or a trusted worker"
             case .nothing, .first, .last: nil
             }
-        self.state.withLock { $0.remark = remark }
+        self.state.withLock { $0.note = note }
         return choice
     }
 
@@ -85,7 +85,7 @@ final class PeerClient: Sendable {
     func didFail(toCopy reference: ImageReference, from nodes: [ImagePeer], _ error: any Error) {
         let cause = self.state.withLock { state in
             let cause = state.lastFailure ?? "\(error)"
-            state.remark = "the image on \(Self.names(nodes)) could not be fetched: \(cause)"
+            state.note = "the image on \(Self.names(nodes)) could not be fetched: \(cause)"
             return cause
         }
         self.logger.warning(

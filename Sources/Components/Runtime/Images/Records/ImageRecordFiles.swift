@@ -6,7 +6,7 @@ internal import Linux
 /// back finds them. It never gains an image.
 struct ImageRecordFiles: Sendable {
     /// The state of all files.
-    struct Survey {
+    struct Inventory {
         var index = ImageIndex()
         /// The records whose two files are sound, by manifest.
         var sound: [ImageDigest: ImageRecord] = [:]
@@ -30,52 +30,54 @@ struct ImageRecordFiles: Sendable {
     // MARK: reading
 
     /// Reads all records, and changes nothing. Damage is reported in the result, and is no error.
-    func survey() throws -> Survey {
-        var survey = Survey()
+    func scan() throws -> Inventory {
+        var inventory = Inventory()
         let names = try self.directories.flatMap(Files.names(inOptional:))
-        let records = try Set(names).sorted().compactMap { try self.read($0, into: &survey) }
-        survey.index = ImageIndex(records.sorted { ($0.id.hex, $0.twinNumber ?? 0) < ($1.id.hex, $1.twinNumber ?? 0) })
-        try self.readFormer(into: &survey)
-        survey.lost.subtract(survey.index.records.map(\.id))
-        return survey
+        let records = try Set(names).sorted().compactMap { try self.read($0, into: &inventory) }
+        inventory.index = ImageIndex(
+            records.sorted { ($0.id.hex, $0.twinNumber ?? 0) < ($1.id.hex, $1.twinNumber ?? 0) }
+        )
+        try self.readFormer(into: &inventory)
+        inventory.lost.subtract(inventory.index.records.map(\.id))
+        return inventory
     }
 
-    private func read(_ name: String, into survey: inout Survey) throws -> ImageRecord? {
+    private func read(_ name: String, into inventory: inout Inventory) throws -> ImageRecord? {
         guard let id = ImagePaths.id(ofRecord: name) else { return nil }
         let files = self.directories.map { "\($0)/\(name)" }
         let copies = try files.map { try Self.read($0, upTo: Self.recordBytesMax) }
-        if copies[0] == nil { survey.damage.append((files[0], "the record is missing")) }
+        if copies[0] == nil { inventory.damage.append((files[0], "the record is missing")) }
         for case (let path, let bytes?) in zip(files, copies) {
             do {
                 let record = try JSONFile.decode(ImageRecord.self, from: bytes, "the record")
                 try record.check()
                 guard ImagePaths.recordName(record) == name else { throw RuntimeError(.corrupt, "another's record") }
-                if copies[0] == copies[1] { survey.sound[record.manifest] = record }
+                if copies[0] == copies[1] { inventory.sound[record.manifest] = record }
                 return record
             } catch {
-                survey.damage.append((path, WorkerJob.Failure.printable("\(error)")))
-                survey.lost.insert(id)
+                inventory.damage.append((path, WorkerJob.Failure.printable("\(error)")))
+                inventory.lost.insert(id)
             }
         }
         return nil
     }
 
-    private func readFormer(into survey: inout Survey) throws {
+    private func readFormer(into inventory: inout Inventory) throws {
         let path = self.paths.formerIndex
         guard let bytes = try Self.read(path, upTo: Self.formerBytesMax) else { return }
         guard let former = try? JSONFile.decode(ImageIndex.self, from: bytes, path) else {
-            survey.isFormerLost = true
-            return survey.damage.append((path, "the index is not valid"))
+            inventory.isFormerLost = true
+            return inventory.damage.append((path, "the index is not valid"))
         }
-        survey.former = former.records
+        inventory.former = former.records
         // An entry differs from its record only if an earlier version has written it.
-        for var record in former.records where survey.index[manifest: record.manifest] != record {
+        for var record in former.records where inventory.index[manifest: record.manifest] != record {
             record.dropExcessNames()
             do {
                 try record.check()
-                survey.index.insert(record)
+                inventory.index.insert(record)
             } catch {
-                survey.damage.append((path, "image \(record.id) is dropped, since it has \(error)"))
+                inventory.damage.append((path, "image \(record.id) is dropped, since it has \(error)"))
             }
         }
     }
@@ -98,11 +100,11 @@ struct ImageRecordFiles: Sendable {
     /// Makes the files say what an index does, and repairs them. The caller holds the store's lock.
     ///
     /// A repair that finds no space is left for later, so that an image can be removed from a full disk.
-    func save(_ index: ImageIndex, over survey: Survey) throws {
+    func save(_ index: ImageIndex, over inventory: Inventory) throws {
         var hasChanged = false
         defer { if hasChanged { try? Files.remove(self.paths.stamp) } }
-        let former = survey.former?.compactMap { index[manifest: $0.manifest] }
-        if let former, former != survey.former {
+        let former = inventory.former?.compactMap { index[manifest: $0.manifest] }
+        if let former, former != inventory.former {
             hasChanged = true
             try JSONFile.write(ImageIndex(former), to: self.paths.formerIndex)
         }
@@ -114,10 +116,10 @@ struct ImageRecordFiles: Sendable {
             for name in unwanted { try Files.removeTree("\(directory)/\(name)") }
             try Descriptor(path: directory, [.directory]).sync()
         }
-        let outdated = index.records.filter { survey.sound[$0.manifest] != $0 }
-        if !outdated.isEmpty || survey.isFormerLost { hasChanged = true }
-        guard try self.write(outdated, after: survey.index) else { return }
-        if survey.isFormerLost || former?.isEmpty == true { try Files.removeTree(self.paths.formerIndex) }
+        let outdated = index.records.filter { inventory.sound[$0.manifest] != $0 }
+        if !outdated.isEmpty || inventory.isFormerLost { hasChanged = true }
+        guard try self.write(outdated, after: inventory.index) else { return }
+        if inventory.isFormerLost || former?.isEmpty == true { try Files.removeTree(self.paths.formerIndex) }
     }
 
     /// Returns false if a mere repair has found no space.

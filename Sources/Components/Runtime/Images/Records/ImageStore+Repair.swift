@@ -7,24 +7,24 @@ extension ImageStore {
         let lock = try Descriptor(path: self.paths.lock, [.readWrite, .create])
         defer { withExtendedLifetime(lock) {} }
         try lock.lockWaiting()
-        var survey = try self.records.survey()
-        for (path, reason) in survey.damage {
+        var inventory = try self.records.scan()
+        for (path, reason) in inventory.damage {
             self.logger.warning(
                 "repairing a damaged record of images",
                 metadata: [LogKey.path: "\(path)", LogKey.error: "\(reason)"]
             )
         }
-        if survey.isFormerLost || !survey.lost.isEmpty { try self.rebuildLostRecords(in: &survey) }
-        var index = survey.index
+        if inventory.isFormerLost || !inventory.lost.isEmpty { try self.rebuildLostRecords(in: &inventory) }
+        var index = inventory.index
         try body(&index)
-        try self.records.save(index, over: survey)
+        try self.records.save(index, over: inventory)
     }
 
     /// Finds the images that have no readable record by their manifests. They have no names until they are pulled or
     /// imported again, and are not shared, since they may be private.
-    private func rebuildLostRecords(in survey: inout ImageRecordFiles.Survey) throws {
+    private func rebuildLostRecords(in inventory: inout ImageRecordFiles.Inventory) throws {
         let inspector = ImageInspector(self.workers)
-        let known = Set(survey.index.records.flatMap { [$0.id, $0.manifest] })
+        let known = Set(inventory.index.records.flatMap { [$0.id, $0.manifest] })
         for digest in try self.content.documents() where !known.contains(digest) {
             let parts: ImageParts
             do {
@@ -33,10 +33,10 @@ extension ImageStore {
                 // Configurations and indexes are documents, too. After other errors the damaged record must stay.
                 continue
             }
-            guard survey.isFormerLost || survey.lost.contains(parts.config), survey.index[parts.config] == nil,
+            guard inventory.isFormerLost || inventory.lost.contains(parts.config), inventory.index[parts.config] == nil,
                 parts.blobs.allSatisfy(self.content.contains), parts.layers.allSatisfy(self.layers.contains)
             else { continue }
-            survey.index.insert(try self.makeRecord(of: parts))
+            inventory.index.insert(try self.makeRecord(of: parts))
             self.logger.warning("rebuilt an image's record without its names", metadata: ["image": "\(parts.config)"])
         }
     }

@@ -5,7 +5,7 @@ internal import Transport
 
 /// Registry errors, worded for the people who named the image, supplied the credentials or run the node.
 extension RegistryConnection {
-    private struct Refusal: Codable {
+    private struct ErrorResponse: Codable {
         struct Entry: Codable {
             var code: String?
             var message: String?
@@ -15,7 +15,8 @@ extension RegistryConnection {
 
         init(_ response: HTTPClientResponse) async {
             guard let body = try? await response.body.collect(upTo: 64 << 10) else { return }
-            self.errors = (try? JSONFile.decodeForeign(Refusal.self, from: Array(buffer: body), "refusal"))?.errors
+            self.errors =
+                (try? JSONFile.decodeForeign(ErrorResponse.self, from: Array(buffer: body), "refusal"))?.errors
         }
 
         /// The registry's own explanation, to be appended to a message. It may name a quota or a policy.
@@ -57,28 +58,28 @@ extension RegistryConnection {
     /// - Parameters:
     ///   - subject: what was asked for, such as `tag v1` or `blob sha256:…`.
     ///   - url: the address that answered, after any redirects.
-    func refusal(_ response: HTTPClientResponse, of subject: String, at url: HTTPURL) async -> RuntimeError {
+    func error(for response: HTTPClientResponse, of subject: String, at url: HTTPURL) async -> RuntimeError {
         let name = "\(self.reference)"
         let status = response.status
         let words = response.statusLine
         if status == 401 || status == 403, url.origin == self.host.root.origin { return await self.denial(response) }
-        let refusal = await Refusal(response)
+        let errorResponse = await ErrorResponse(response)
         switch status {
         case 404:
-            let isRepositoryUnknown = refusal.errors?.contains { $0.code == "NAME_UNKNOWN" } == true
+            let isRepositoryUnknown = errorResponse.errors?.contains { $0.code == "NAME_UNKNOWN" } == true
             let what = isRepositoryUnknown ? "repository \(self.reference.repository)" : subject
             return RuntimeError(.notFound, "\(name): not found: \(self.reference.registry) has no \(what)")
-        case 400 where !url.isSecure && refusal.errors == nil:
+        case 400 where !url.isSecure && errorResponse.errors == nil:
             return RuntimeError(.failedPrecondition, "\(name): \(url.origin) returned \(words); it may require HTTPS")
         case 407:
             let remedy = "put the right ones into HTTP_PROXY, as http://USER:PASSWORD@HOST:PORT"
             return RuntimeError(.failedPrecondition, "\(name): the proxy wants credentials (\(words)): \(remedy)")
         case 429:
             let text = "\(name): rate limited by the registry (\(words)); try again later"
-            return RuntimeError(.unavailable, text + refusal.reason)
+            return RuntimeError(.unavailable, text + errorResponse.reason)
         default:
             let text = "\(name): failed to fetch \(subject): \(Self.unexpected(response, from: url))"
-            return RuntimeError(.unavailable, text + refusal.reason)
+            return RuntimeError(.unavailable, text + errorResponse.reason)
         }
     }
 
@@ -94,7 +95,7 @@ extension RegistryConnection {
             ? "the image does not exist, or the registry wants credentials: the pod's imagePullSecrets have none "
                 + "for this registry"
             : "the registry refuses the credentials of the pull secret, or they are not for this image"
-        let reason = await Refusal(response).reason
+        let reason = await ErrorResponse(response).reason
         return RuntimeError(.failedPrecondition, "\(self.reference): \(text) (\(response.statusLine))\(reason)")
     }
 }

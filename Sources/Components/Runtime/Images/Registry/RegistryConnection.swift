@@ -107,7 +107,7 @@ final class RegistryConnection: BlobSource {
             (response, source) = try await self.followPatiently(url, plain: headers, timeout: timeout)
         }
         if response.status == 200 || response.status == 206 && range != nil { return response }
-        throw await self.refusal(response, of: subject, at: source)
+        throw await self.error(for: response, of: subject, at: source)
     }
 
     /// Repeats a request that is answered with 408 or 429.

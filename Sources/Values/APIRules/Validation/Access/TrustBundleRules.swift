@@ -7,12 +7,12 @@ enum TrustBundleRules {
         table.always(CertificatesV1beta1.ClusterTrustBundle.self) { bundle in
             let name = bundle.metadata.name
             let signer = bundle.spec.signerName
-            let errors = Check.name(unlessEmpty: name, "metadata.name") { Self.faults(ofName: $0, signer: signer) }
+            let errors = Check.name(unlessEmpty: name, "metadata.name") { Self.problems(ofName: $0, signer: signer) }
             return errors + (signer.isEmpty ? [] : SigningRequestRules.signerErrors(signer, "spec.signerName"))
         }
     }
 
-    private static func faults(ofName name: String, signer: String) -> [String] {
+    private static func problems(ofName name: String, signer: String) -> [String] {
         guard !signer.isEmpty else {
             guard name.contains(":") else { return NameRules.dnsSubdomain(name) }
             return [#"ClusterTrustBundle without signer name must not have ":" in its name"#]
@@ -34,7 +34,7 @@ enum TrustBundleRules {
         case (let name?, nil):
             if name.isEmpty { errors.append(.required(path.child("name"), "must be a valid object name")) }
             let signer = name.split(separator: ":", omittingEmptySubsequences: false).dropLast().joined(separator: "/")
-            errors += Self.faults(ofName: name, signer: signer).map {
+            errors += Self.problems(ofName: name, signer: signer).map {
                 .invalid(path.child("name"), name, "not a valid clustertrustbundlename: \($0)")
             }
             if let selector = projection.labelSelector {

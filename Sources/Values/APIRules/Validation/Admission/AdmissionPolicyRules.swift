@@ -105,7 +105,7 @@ enum AdmissionPolicyRules {
         if variable.expression.trimmed.isEmpty {
             return errors + [.required(place, "expression is not specified")]
         }
-        do throws(AdmissionCompiler.Fault) {
+        do throws(AdmissionCompiler.CompileError) {
             _ = try compiler.variable(variable.name, variable.expression)
         } catch {
             errors.append(.invalid(place, variable.expression, error.text))
@@ -123,7 +123,7 @@ enum AdmissionPolicyRules {
         if validation.expression.trimmed.isEmpty {
             errors.append(.required(place, "expression is not specified"))
         } else {
-            do throws(AdmissionCompiler.Fault) {
+            do throws(AdmissionCompiler.CompileError) {
                 _ = try compiler.condition(validation.expression)
             } catch {
                 errors.append(.invalid(place, validation.expression, error.text))
@@ -134,7 +134,7 @@ enum AdmissionPolicyRules {
         if !text.isEmpty, text.trimmed.isEmpty {
             errors.append(.invalid(textPath, text, "must be non-empty if specified"))
         } else if !text.isEmpty {
-            do throws(AdmissionCompiler.Fault) {
+            do throws(AdmissionCompiler.CompileError) {
                 _ = try compiler.message(text)
             } catch {
                 errors.append(.invalid(textPath, text, error.text))
@@ -187,7 +187,7 @@ enum AdmissionPolicyRules {
         if expression.utf8.count > Self.annotationExpressionMax {
             return [.required(path, "must not exceed \(Self.annotationExpressionMax) bytes in length")]
         }
-        do throws(AdmissionCompiler.Fault) {
+        do throws(AdmissionCompiler.CompileError) {
             _ = try compiler.annotation(expression)
             return []
         } catch {

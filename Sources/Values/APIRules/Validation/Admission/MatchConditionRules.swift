@@ -23,7 +23,7 @@ enum MatchConditionRules {
             if expression.isEmpty {
                 errors.append(.required(place.child("expression")))
             } else {
-                do throws(AdmissionCompiler.Fault) {
+                do throws(AdmissionCompiler.CompileError) {
                     _ = try compiler.condition(expression)
                 } catch {
                     errors.append(.invalid(place.child("expression"), expression, error.text))

@@ -47,7 +47,7 @@ enum MutationRules {
         let condition = "be specified when patchType is \(mutation.patchType.rawValue)"
         if let text = own.text?.trimmed {
             let place = path.child(own.name).child("expression")
-            do throws(AdmissionCompiler.Fault) {
+            do throws(AdmissionCompiler.CompileError) {
                 _ = try isPatch ? compiler.jsonPatch(text) : compiler.applyConfiguration(text)
             } catch {
                 errors.append(text.isEmpty ? .required(place) : .invalid(place, text, error.text))

@@ -43,14 +43,14 @@ enum WebhookClientRules {
             }
         }
         guard let text = service.path, !text.isEmpty, text != "/" else { return errors }
-        var faults = text.hasPrefix("/") ? [] : ["must start with a '/'"]
+        var problems = text.hasPrefix("/") ? [] : ["must start with a '/'"]
         let segments = text.dropFirst().dropLast(text.hasSuffix("/") ? 1 : 0)
         for (index, segment) in segments.split(separator: "/", omittingEmptySubsequences: false).enumerated() {
-            faults +=
+            problems +=
                 segment.isEmpty
                 ? ["segment[\(index)] may not be empty"]
                 : NameRules.dnsSubdomain(String(segment)).map { "segment[\(index)]: \($0)" }
         }
-        return errors + faults.map { .invalid(path.child("path"), text, $0) }
+        return errors + problems.map { .invalid(path.child("path"), text, $0) }
     }
 }

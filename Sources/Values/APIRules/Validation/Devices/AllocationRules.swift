@@ -39,7 +39,7 @@ enum AllocationRules {
 
         func errors(_ path: FieldPath) -> [FieldError] {
             DeviceCheck.identity(driver: self.driver, pool: self.pool, device: self.device, at: path)
-                + Check.name(ifSet: self.id, path.child("shareID"), AllocationRules.uuidFaults)
+                + Check.name(ifSet: self.id, path.child("shareID"), AllocationRules.uuidProblems)
         }
     }
 
@@ -129,7 +129,7 @@ enum AllocationRules {
         return errors
     }
 
-    private static func uuidFaults(_ text: String) -> [String] {
+    private static func uuidProblems(_ text: String) -> [String] {
         guard [32, 36, 38, 45].contains(text.utf8.count) else {
             return ["error validating uid: invalid UUID length: \(text.utf8.count)"]
         }

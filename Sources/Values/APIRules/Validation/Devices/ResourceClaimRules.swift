@@ -109,7 +109,7 @@ enum ResourceClaimRules {
         guard let expression = selector.cel?.expression else { return [.required(path.child("cel"))] }
         let place = path.child("cel").child("expression")
         guard expression.utf8.count <= DeviceCheck.bytesMax else { return [.tooLong(place, max: DeviceCheck.bytesMax)] }
-        do throws(DeviceSelectorProgram.Fault) {
+        do throws(DeviceSelectorProgram.SelectorError) {
             let program = try DeviceSelectorProgram(expression)
             return program.isTooComplex ? [.forbidden(place, "too complex, exceeds cost limit")] : []
         } catch {

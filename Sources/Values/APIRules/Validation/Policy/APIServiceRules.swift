@@ -58,9 +58,9 @@ enum APIServiceRules {
         var errors = Check.required(service.namespace, "spec.service.namespace")
         errors += Check.required(service.name, "spec.service.name")
         let port = service.port ?? 0
-        let faults = NameRules.portNumber(Int64(port))
-        if !faults.isEmpty {
-            let detail = "port is not valid: \(faults.joined(separator: ", "))"
+        let problems = NameRules.portNumber(Int64(port))
+        if !problems.isEmpty {
+            let detail = "port is not valid: \(problems.joined(separator: ", "))"
             errors.append(.invalid("spec.service.port", .integer(port), detail))
         }
         if spec.insecureSkipTLSVerify, !spec.caBundle.isEmpty {

@@ -15,9 +15,9 @@ enum DefinitionRules {
             if spec.group.isEmpty {
                 errors.append(.required(path.child("group")))
             } else {
-                let faults = NameRules.dnsSubdomain(spec.group)
-                if !faults.isEmpty {
-                    errors.append(.invalid(path.child("group"), spec.group, faults.joined(separator: ",")))
+                let problems = NameRules.dnsSubdomain(spec.group)
+                if !problems.isEmpty {
+                    errors.append(.invalid(path.child("group"), spec.group, problems.joined(separator: ",")))
                 } else if !spec.group.contains(".") {
                     let detail = "should be a domain with at least one dot"
                     errors.append(.invalid(path.child("group"), spec.group, detail))
@@ -84,17 +84,17 @@ enum DefinitionRules {
                 continue
             }
             let isKind = name == "kind" || name == "listKind"
-            let faults = NameRules.dns1035Label(isKind ? value.lowercased() : value)
-            guard !faults.isEmpty else { continue }
-            let text = faults.joined(separator: ",")
+            let problems = NameRules.dns1035Label(isKind ? value.lowercased() : value)
+            guard !problems.isEmpty else { continue }
+            let text = problems.joined(separator: ",")
             let detail = isKind ? "may have mixed case, but should otherwise match: \(text)" : text
             errors.append(.invalid(place, value, detail))
         }
         for (name, values) in [("shortNames", names.shortNames), ("categories", names.categories)] {
             for (index, value) in values.enumerated() {
-                let faults = NameRules.dns1035Label(value)
-                guard !faults.isEmpty else { continue }
-                errors.append(.invalid(path.child(name).index(index), value, faults.joined(separator: ",")))
+                let problems = NameRules.dns1035Label(value)
+                guard !problems.isEmpty else { continue }
+                errors.append(.invalid(path.child(name).index(index), value, problems.joined(separator: ",")))
             }
         }
         if !names.kind.isEmpty, names.kind == names.listKind {

@@ -44,8 +44,10 @@ enum DefinitionVersionRules {
     /// Validates a version, except for its parts.
     static func errors(_ version: Version, _ path: FieldPath) -> [FieldError] {
         var errors: [FieldError] = []
-        let faults = NameRules.dns1035Label(version.name)
-        if !faults.isEmpty { errors.append(.invalid(path.child("name"), version.name, faults.joined(separator: ","))) }
+        let problems = NameRules.dns1035Label(version.name)
+        if !problems.isEmpty {
+            errors.append(.invalid(path.child("name"), version.name, problems.joined(separator: ",")))
+        }
         if let warning = version.deprecationWarning {
             let place = path.child("deprecationWarning")
             if !version.deprecated {

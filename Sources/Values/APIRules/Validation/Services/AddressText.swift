@@ -7,7 +7,7 @@ internal import Wire
 /// Programs disagree about such forms: `010.0.0.1` is 8.0.0.1 to the C library, and 10.0.0.1 to Kubernetes.
 struct AddressText {
     /// An ambiguous form, with the detail of its error.
-    enum Fault: String {
+    enum Problem: String {
         case zeros = "must not have leading 0s"
         case mapped = "must not be an IPv4-mapped IPv6 address"
         case zerosInRange = "must not have leading 0s in IP or prefix length"
@@ -19,7 +19,7 @@ struct AddressText {
     let address: IPAddress
     /// The range that Kubernetes takes the text for; nil for a single address.
     let range: CIDR?
-    let fault: Fault?
+    let problem: Problem?
 
     /// The form that every program reads alike (RFC 5952).
     var canonical: String { self.range?.description ?? self.address.description }
@@ -30,7 +30,7 @@ struct AddressText {
         guard let address = plain ?? IPAddress(Self.withoutZeros(text)) else { return nil }
         self.address = address
         self.range = nil
-        self.fault = plain == nil ? .zeros : address.isIPv4 && text.contains(":") ? .mapped : nil
+        self.problem = plain == nil ? .zeros : address.isIPv4 && text.contains(":") ? .mapped : nil
     }
 
     /// Reads a CIDR; nil if the text is none.
@@ -41,9 +41,9 @@ struct AddressText {
         self.address = address
         self.range = (CIDR(address: address, prefixLength: address.family.bits - written.hostBits) ?? written).masked
         if CIDR(strict: text) == nil {
-            self.fault = .zerosInRange
+            self.problem = .zerosInRange
         } else {
-            self.fault = written.address.isMapped ? .mappedRange : written == written.masked ? nil : .hostBits
+            self.problem = written.address.isMapped ? .mappedRange : written == written.masked ? nil : .hostBits
         }
     }
 
@@ -57,15 +57,15 @@ struct AddressText {
         stored: () -> [FieldError] = { [] }
     ) -> [FieldError] {
         func isOfForm(_ error: FieldError) -> Bool {
-            Fault(rawValue: error.detail) != nil || error.detail.hasPrefix(Check.notCanonical)
+            Problem(rawValue: error.detail) != nil || error.detail.hasPrefix(Check.notCanonical)
         }
         guard errors.contains(where: isOfForm) else { return errors }
         let known = Set(stored().filter(isOfForm).map(\.value))
         let wasAlwaysStrict = schema == NetworkingV1.ServiceCIDR.schema || schema == NetworkingV1.IPAddress.schema
         let isStrict = wasAlwaysStrict || features.has(.strictIPCIDRValidation)
-        let allowed: [Fault?] = isStrict ? [] : [.mapped, .mappedRange, .hostBits]
+        let allowed: [Problem?] = isStrict ? [] : [.mapped, .mappedRange, .hostBits]
         return errors.filter { error in
-            !isOfForm(error) || !known.contains(error.value) && !allowed.contains(Fault(rawValue: error.detail))
+            !isOfForm(error) || !known.contains(error.value) && !allowed.contains(Problem(rawValue: error.detail))
         }
     }
 

@@ -33,7 +33,7 @@ struct NodeAuthorizer: Authorizer {
             case ("storage.k8s.io", "csinodes"):
                 return Self.decideOwn(node: node, request: request, one: "a CSINode", kind: "CSINode")
             case ("resource.k8s.io", "resourceclaims"):
-                if let refusal = Self.refusalOfAllButGet(request) { return refusal }
+                if let denial = Self.denialOfAllButGet(request) { return denial }
                 return try await self.related(to: node, request: request) { $0.resourceClaims.contains(request.name) }
             case ("resource.k8s.io", "resourceslices"): return try await self.decideSlice(node, request)
             case ("", "nodes"): return Self.decideNode(node, request)
@@ -109,20 +109,20 @@ struct NodeAuthorizer: Authorizer {
             guard request.verb == "update" || request.verb == "patch" else {
                 return .noOpinion("can only get/update/patch this type")
             }
-        } else if let refusal = Self.refusalOfAllButGet(request) {
-            return refusal
+        } else if let denial = Self.denialOfAllButGet(request) {
+            return denial
         }
         return try await self.related(to: node, request: request) { $0.claims.contains(request.name) }
     }
 
-    private static func refusalOfAllButGet(_ request: AuthorizationRequest) -> AuthorizationDecision? {
+    private static func denialOfAllButGet(_ request: AuthorizationRequest) -> AuthorizationDecision? {
         guard request.verb == "get" else { return .noOpinion("can only get individual resources of this type") }
         return request.subresource.isEmpty ? nil : .noOpinion("cannot get subresource")
     }
 
     /// Allows a node to get the PVs that its pods' PVCs are bound to, and its own local PVs and VolumeAttachments.
     private func decideVolume(_ node: String, _ request: AuthorizationRequest) async throws -> AuthorizationDecision {
-        if let refusal = Self.refusalOfAllButGet(request) { return refusal }
+        if let denial = Self.denialOfAllButGet(request) { return denial }
         if request.resource == "volumeattachments" {
             let found = try await self.stored.find(StorageV1.VolumeAttachment.self, name: request.name)
             return found?.spec.nodeName == node ? .allowed() : Self.unrelated(node)
