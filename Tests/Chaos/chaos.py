@@ -86,12 +86,12 @@ def verdict_of(command, evidence, errors=subprocess.STDOUT):
 def report(script, verdict, evidence, options):
     """Shrinks a script that has failed, and returns the lines that say how to play it again."""
     def still_fails(candidate):
-        trial = evidence / "trial"
-        if play(candidate, trial, options).get("rule") != verdict["rule"]:
-            shutil.rmtree(trial)
+        attempt = evidence / "attempt"
+        if play(candidate, attempt, options).get("rule") != verdict["rule"]:
+            shutil.rmtree(attempt)
             return False
         shutil.rmtree(evidence / "shrunk", ignore_errors=True)
-        trial.rename(evidence / "shrunk")
+        attempt.rename(evidence / "shrunk")
         return True
 
     script = shrink(Script(script.shape, script.steps[:verdict["steps"]]), still_fails, options.shrink)

@@ -41,7 +41,7 @@ class Ledger:
         self.targets = set()
         # False while the claim or its StatefulSet is deleted.
         self.is_wanted = True
-        # True if the pod has answered its last trial, and no step has touched its claim since.
+        # True if the pod has answered its last check, and no step has touched its claim since.
         self.is_serving = False
         self.has_been_deleted = False
         # The time of the last step after which a node may keep a copy that it is going to erase.

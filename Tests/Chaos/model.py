@@ -24,7 +24,7 @@ class History:
     present: frozenset = frozenset()
     absent: frozenset = frozenset()
 
-    def objection(self, seen):
+    def violation(self, seen):
         if lost := self.present - seen:
             return Violation("lost write", f"acknowledged writes are gone: {some(lost)}")
         if back := self.absent & seen:
@@ -67,14 +67,14 @@ class Writes:
 
     def audit(self, node, seen):
         """Holds the writes that a control plane lists against the past."""
-        objections = [history.objection(seen) for history in self.histories]
-        if all(objections):
-            raise Violation(objections[0].rule, f"at {node}, {str(objections[0]).partition(': ')[2]}")
+        violations = [history.violation(seen) for history in self.histories]
+        if all(violations):
+            raise Violation(violations[0].rule, f"at {node}, {str(violations[0]).partition(': ')[2]}")
         self.held_by[node] = frozenset(seen)
 
     def decide(self, seen):
         """Settles on what all control planes have agreed on. What they have shown must stay from now on."""
-        history = next(history for history in self.histories if not history.objection(seen))
+        history = next(history for history in self.histories if not history.violation(seen))
         self.histories = [History(frozenset(seen), history.absent)]
 
     def restore(self, saved, is_certain):

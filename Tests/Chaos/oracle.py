@@ -14,8 +14,8 @@ from system import note, wait_for
 
 # The time within which a cluster must work or say why not. It begins anew with each remedy.
 PATIENCE_SECONDS = int(os.environ.get("PATIENCE", 90))
-# Most steps are over by then, and a survey costs much more than a trial of the workload.
-FIRST_SURVEY_SECONDS = 3
+# Most steps are over by then, and a status costs much more than a check of the workload.
+FIRST_STATUS_SECONDS = 3
 # A command that runs in the background for longer than this may be waiting for a later step.
 BACKGROUND_SECONDS = 15
 
@@ -25,7 +25,7 @@ class Oracle:
         self.cluster = cluster
         self.evidence = evidence
         self.outages = []
-        # The findings of the last survey that the machines do not contradict, and the others with their first times.
+        # The findings of the last status that the machines do not contradict, and the others with their first times.
         self.findings = []
         self.false_since = {}
 
@@ -39,9 +39,9 @@ class Oracle:
 
         return wait_for(works, seconds)
 
-    def _survey(self):
+    def _collect_findings(self):
         known = {(finding.reporter, finding.kind) for finding in self.findings} | set(self.false_since)
-        reported, true, false_since = status.survey(self.cluster, self.evidence), [], {}
+        reported, true, false_since = status.collect(self.cluster, self.evidence), [], {}
         for finding in reported:
             key = finding.reporter, finding.kind
             if key not in known:
@@ -61,11 +61,11 @@ class Oracle:
                 self.cluster.backups.audit(machine)
 
     def _look(self):
-        """Surveys and tries the workload at once, since both wait for machines that are down. True if it works."""
+        """Asks for the status and tries the workload at once, since both wait for machines that are down. True if it works."""
         with concurrent.futures.ThreadPoolExecutor() as pool:
-            survey = pool.submit(self._survey)
+            findings = pool.submit(self._collect_findings)
             works = self._works_within(0)
-            survey.result()
+            findings.result()
         return works
 
     def _copies(self):
@@ -90,9 +90,9 @@ class Oracle:
         if not cluster.background.wait(BACKGROUND_SECONDS):
             return note("  a command is still running")
         cluster.workload.begin_round()
-        cluster.await_starts(FIRST_SURVEY_SECONDS)
+        cluster.await_starts(FIRST_STATUS_SECONDS)
         deadline = time.monotonic() + PATIENCE_SECONDS
-        works = not cluster.causes() and self._works_within(FIRST_SURVEY_SECONDS)
+        works = not cluster.causes() and self._works_within(FIRST_STATUS_SECONDS)
         while not works and not self._look():
             if not any(machine.is_awake and machine.is_control_plane for machine in cluster.expected_machines):
                 return note("  no control plane can be asked")
@@ -101,7 +101,7 @@ class Oracle:
                 return note(f"  explained by {', '.join(sorted(names))}")
             if time.monotonic() > deadline:
                 raise self._violation("unexplained" if self.findings else "false all is well")
-            works = self._works_within(FIRST_SURVEY_SECONDS)
+            works = self._works_within(FIRST_STATUS_SECONDS)
         # These causes are over, and must not excuse what happens later.
         cluster.marks -= {(cause, each) for cause in ["stop", "left-behind"] for each in cluster.expected_machines}
         return note("  the workload works")
@@ -124,9 +124,9 @@ class Oracle:
         deadline, has_acted = time.monotonic() + PATIENCE_SECONDS, True
         while True:
             if has_acted:
-                cluster.await_starts(2 * FIRST_SURVEY_SECONDS)
+                cluster.await_starts(2 * FIRST_STATUS_SECONDS)
             works = self._look()
-            # A status rightly tells of a crash for an hour, and there is nothing to mend.
+            # A status rightly tells of a crash for an hour, and there is nothing to fix.
             open_findings = [finding for finding in self.findings if finding.kind != "crashed"]
             if self._is_healed(open_findings):
                 break
@@ -144,7 +144,7 @@ class Oracle:
             elif works or operator.offered_before:
                 time.sleep(1)
             else:
-                self._works_within(FIRST_SURVEY_SECONDS)
+                self._works_within(FIRST_STATUS_SECONDS)
         cluster.workload.settle()
         # A damaged file may not matter before the next start.
         cluster.marks = {(cause, machine) for cause, machine in cluster.marks if cause == "damage"}
@@ -153,7 +153,7 @@ class Oracle:
     def check_failing_backup_command(self):
         """This fault leaves the workload alone, so only a status can show it. It ends by itself."""
         def is_reported():
-            self._survey()
+            self._collect_findings()
             return any(finding.kind == "backupCommandFailed" for finding in self.findings)
 
         machine = self.cluster.machines[0]

@@ -1,4 +1,4 @@
-"""The survey of `martlet status` on all machines that an operator can log in to."""
+"""The collection of `martlet status` from all machines that an operator can log in to."""
 import concurrent.futures
 import json
 
@@ -29,7 +29,7 @@ def silence(machine, cause):
     return Finding(machine.name, {"kind": "noStatus", "what": "`martlet status` has failed", "cause": cause})
 
 
-def survey(cluster, evidence):
+def collect(cluster, evidence):
     machines = [machine for machine in cluster.expected_machines if machine.is_awake]
     with concurrent.futures.ThreadPoolExecutor() as pool:
         return [finding for findings in pool.map(lambda each: ask(each, evidence), machines) for finding in findings]

@@ -1,4 +1,4 @@
-"""The clients of the workload, and the trial of whether it works."""
+"""The clients of the workload, and the check of whether it works."""
 import contextlib
 import itertools
 import re
@@ -108,7 +108,7 @@ class Workload:
                 self.violation = violation
                 return
 
-    # Trials
+    # Checks
 
     def begin_round(self):
         self.round += 1
@@ -116,9 +116,9 @@ class Workload:
 
     def outages(self):
         """Returns all that does not work. Raises a Violation for what must not happen even for a moment."""
-        def passes(trial, machines=(), is_of_volume=False):
+        def passes(check, machines=(), is_of_volume=False):
             try:
-                trial()
+                check()
             except Unavailable as error:
                 names = frozenset(each.name for each in [*self.apis, *machines])
                 outages.append(Outage(str(error), names, is_of_volume))
@@ -132,7 +132,7 @@ class Workload:
             Outage(f"{machine} is down", frozenset(each.name for each in [*self.apis, machine]))
             for machine in machines if not machine.is_awake
         ]
-        # These trials also audit, so each is made whatever the others find.
+        # These checks also audit, so each is made whatever the others find.
         with self.lock:
             for machine in list(self.superseded):
                 passes(lambda: self._try_superseded(machine))

@@ -50,9 +50,9 @@ def check_new_pod(stage):
     This is also the barrier after the moves: scheduler, controllers, kubelet and ingress have seen a later change.
     """
     name = stage.new_name("trial")
-    trial = pod(name, serving(name, folder=name), image=f"{REGISTRY}/{name}:1")
-    trial["spec"]["containers"].append({"name": "mistyped", "image": f"{REGISTRY}/{name}:mistyped", "command": ["sh"]})
-    stage.add("victim", "pods", trial)
+    canary = pod(name, serving(name, folder=name), image=f"{REGISTRY}/{name}:1")
+    canary["spec"]["containers"].append({"name": "mistyped", "image": f"{REGISTRY}/{name}:mistyped", "command": ["sh"]})
+    stage.add("victim", "pods", canary)
     stage.add("victim", "services", service(name, name, publishNotReadyAddresses=True))
     stage.add("victim", "ingresses", ingress(name, SITE, name, prefix=f"/{name}"))
 

@@ -53,7 +53,7 @@ func answer(c Case) {
 	must(0, json.NewEncoder(os.Stdout).Encode(c))
 }
 
-func verify(c Case) (names []string, refusal string) {
+func verify(c Case) (names []string, rejection string) {
 	options := x509.VerifyOptions{
 		Roots: x509.NewCertPool(), Intermediates: x509.NewCertPool(), DNSName: c.Host, CurrentTime: time.Unix(c.Time, 0).UTC(),
 	}
@@ -72,7 +72,7 @@ func verify(c Case) (names []string, refusal string) {
 		// A handshake would fail with such keys.
 		key, isRSA := certificate.PublicKey.(*rsa.PublicKey)
 		if isRSA && (key.N.BitLen() > 8192 || leaf == nil && key.N.BitLen() < 1024) {
-			refusal = "key size"
+			rejection = "key size"
 		}
 		if leaf == nil {
 			leaf = certificate
@@ -80,8 +80,8 @@ func verify(c Case) (names []string, refusal string) {
 			options.Intermediates.AddCert(certificate)
 		}
 	}
-	if refusal != "" {
-		return nil, refusal
+	if rejection != "" {
+		return nil, rejection
 	}
 	if _, err := leaf.Verify(options); err != nil {
 		return nil, err.Error()

@@ -133,9 +133,9 @@ class BrowserTest(unittest.TestCase):
         self.run_script("arguments[0].CodeMirror.setValue(arguments[1])", editor, change(text))
         self.click("dialog button", "Preview")
 
-    def see_fault(self, line, message):
-        self.see(".CodeMirror-code > div:has(.faulty) .CodeMirror-line", line)
-        self.see(".CodeMirror-code > div:has(.faulty) .fault", message)
+    def see_diagnostic(self, line, message):
+        self.see(".CodeMirror-code > div:has(.invalid-line) .CodeMirror-line", line)
+        self.see(".CodeMirror-code > div:has(.invalid-line) .diagnostic", message)
 
     def open_shell(self):
         self.click(".tabs a", "Terminal")

@@ -125,17 +125,17 @@ export function healthOf(kind, object) {
 export const isUnwell = (health) => health?.level === 'bad' || health?.level === 'busy';
 
 /** Tells whether objects of a kind can be broken without their status showing it, so that only `why` can tell. */
-export const hidesFaults = (kind) => ['services', 'ingresses.networking.k8s.io'].includes(kind.id);
+export const hidesProblems = (kind) => ['services', 'ingresses.networking.k8s.io'].includes(kind.id);
 
 /** Returns the health of an object together with the `cause` that a diagnosis has found for it. */
 export function diagnosedHealth(kind, object, diagnosis) {
   const health = healthOf(kind, object);
-  const cause = (isUnwell(health) || hidesFaults(kind)) && diagnosis?.about(kind, object);
+  const cause = (isUnwell(health) || hidesProblems(kind)) && diagnosis?.about(kind, object);
   return cause ? { ...(isUnwell(health) ? health : bad('Failing')), cause } : health;
 }
 
 /** Returns a text that changes whenever a diagnosis of the objects may change, and is empty if none is needed. */
 export function symptomsOf(kind, objects) {
-  const suspects = objects.filter((object) => hidesFaults(kind) || isUnwell(healthOf(kind, object)));
+  const suspects = objects.filter((object) => hidesProblems(kind) || isUnwell(healthOf(kind, object)));
   return suspects.slice(0, 200).map(({ metadata }) => `${metadata.uid}@${metadata.resourceVersion}`).join();
 }

@@ -41,8 +41,8 @@ function linesOfType(type, steps, { value, children, line }) {
   return children.filter((_, index) => isMember(index)).flatMap((child) => linesOfType(type, steps.slice(1), child));
 }
 
-/** Returns the `field` and the `message` of each fault that the API server has named, and the `type` that is wrong. */
-function fieldFaults({ message, causes = [] }) {
+/** Returns the `field` and the `message` of each error that the API server has named, and the `type` that is wrong. */
+function fieldDiagnostics({ message, causes = [] }) {
   const strict = [...message.matchAll(/(?:unknown|duplicate) field "([^"]+)"/g)];
   const mistyped = [...message.matchAll(/cannot unmarshal (\w+) into Go struct field \w*\.(\S+) of type \S+/g)];
   return [
@@ -52,8 +52,8 @@ function fieldFaults({ message, causes = [] }) {
   ];
 }
 
-/** Returns the `line`, from 0, and the `message` of the first fault in the syntax of a text, in a list. */
-export function syntaxFaults(text) {
+/** Returns the `line`, from 0, and the `message` of the first error in the syntax of a text, in a list. */
+export function syntaxDiagnostics(text) {
   try {
     jsyaml.loadAll(text);
     return [];
@@ -62,22 +62,23 @@ export function syntaxFaults(text) {
   }
 }
 
-/** Throws an error with `faults` unless a text is valid YAML. */
+/** Throws an error with `diagnostics` unless a text is valid YAML. */
 export function checkSyntax(text) {
-  const faults = syntaxFaults(text);
-  if (faults.length) throw Object.assign(new Error(`This is not valid YAML: ${faults[0].message}`), { faults });
+  const diagnostics = syntaxDiagnostics(text);
+  if (!diagnostics.length) return;
+  throw Object.assign(new Error(`This is not valid YAML: ${diagnostics[0].message}`), { diagnostics });
 }
 
-/** Returns the `line` and the `message` of each fault for which the API server has refused a document. */
-export function refusalFaults(text, error) {
-  if (syntaxFaults(text).length || jsyaml.loadAll(text).length !== 1) return [];
+/** Returns the `line` and the `message` of each error for which the API server has refused a document. */
+export function serverDiagnostics(text, error) {
+  if (syntaxDiagnostics(text).length || jsyaml.loadAll(text).length !== 1) return [];
   // The server does not say which quantity it cannot read.
   if (error.message.includes('quantities must match')) {
     const message = 'This is no quantity. Write one such as 250m, 512Mi or 1G.';
     return text.split('\n').flatMap((row, line) => (hasBadQuantity(row) ? { line, message } : []));
   }
   const root = outline(text);
-  return fieldFaults(error).flatMap(({ field = '', message, type }) => {
+  return fieldDiagnostics(error).flatMap(({ field = '', message, type }) => {
     const exact = type ? linesOfType(type, field.split('.'), root) : [];
     const lines = exact.length ? exact : [lineOn(`.${field}`, root) ?? []].flat();
     return lines.map((line) => ({ line, message }));

@@ -6,7 +6,7 @@ import { h } from '../core/dom.js';
 import { count } from '../core/format.js';
 import { objectHref } from '../core/route.js';
 import { exampleOf, manifestsIn } from '../model/manifests.js';
-import { checkSyntax, refusalFaults } from '../model/positions.js';
+import { checkSyntax, serverDiagnostics } from '../model/positions.js';
 import { intentOf } from '../model/yaml.js';
 import { difference } from '../widgets/code.js';
 import { button, note, toast } from '../widgets/parts.js';
@@ -32,7 +32,8 @@ function post({ kind, version, namespace, text, firstLine, title }, dryRun) {
   const query = { dryRun, fieldValidation: 'Strict' };
   const options = { method: 'POST', type: 'application/yaml', body: text, query };
   return api(pathOf({ ...kind, version }, { namespace }), options).catch((error) => {
-    error.faults = refusalFaults(text, error).map(({ line, message }) => ({ line: firstLine + line, message }));
+    error.diagnostics = serverDiagnostics(text, error)
+      .map(({ line, message }) => ({ line: firstLine + line, message }));
     error.message = `${title}: ${error.message}`;
     throw error;
   });

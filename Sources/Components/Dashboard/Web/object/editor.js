@@ -2,7 +2,7 @@
 
 import { api, send } from '../api/client.js';
 import { h } from '../core/dom.js';
-import { checkSyntax, refusalFaults } from '../model/positions.js';
+import { checkSyntax, serverDiagnostics } from '../model/positions.js';
 import { haveSameIntent, withoutManagedFields, withResourceVersion } from '../model/yaml.js';
 import { difference } from '../widgets/code.js';
 import { button, note, toast } from '../widgets/parts.js';
@@ -14,7 +14,7 @@ export function openEditor({ path, title }) {
 
   const put = (body, dryRun) =>
     api(path, { method: 'PUT', type: 'application/yaml', body, query: { dryRun, fieldValidation: 'Strict' } })
-      .catch((error) => Promise.reject(Object.assign(error, { faults: refusalFaults(body, error) })));
+      .catch((error) => Promise.reject(Object.assign(error, { diagnostics: serverDiagnostics(body, error) })));
 
   async function load() {
     const object = await api(path);

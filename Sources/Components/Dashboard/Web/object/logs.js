@@ -82,7 +82,7 @@ export function showLogs(view, subject) {
     if (settings.follows) lines = [...latest];
     const search = settings.search.toLowerCase();
     const found = lines.filter(({ text }) => text.toLowerCase().includes(search));
-    const remarks = [
+    const notes = [
       `${count(found.length, 'line')} from ${count(Math.min(sources.length, mostSources), 'container')}`,
       sources.length > mostSources && `${sources.length - mostSources} more containers are left out`,
       found.length > mostShown && `the last ${mostShown} are shown`,
@@ -102,7 +102,7 @@ export function showLogs(view, subject) {
         checkbox('Wrap', settings.wraps, (wraps) => change({ wraps })),
         checkbox('Previous run', settings.previous, (previous) => change({ previous }))),
       h('div.card', {}, (pods && pendingState(pods)) || (found.length ? output : placeholder(sources))),
-      h('p.footnote', {}, remarks.filter(Boolean).join(' · ')));
+      h('p.footnote', {}, notes.filter(Boolean).join(' · ')));
     if (settings.follows) output.scrollTop = output.scrollHeight;
   });
 }

@@ -50,9 +50,9 @@ function details(kind, object) {
 
 function conditions(object) {
   const entries = conditionsOf(object).map(({ type, status, reason, message, lastTransitionTime }) => {
-    const isFault = /Pressure$|Unavailable$|Fail|^DisruptionTarget/.test(type);
+    const isProblem = /Pressure$|Unavailable$|Fail|^DisruptionTarget/.test(type);
     const lack = /^(Available|AbleToScale|Accepted|Programmed|ResolvedRefs)$/.test(type) ? 'bad' : 'idle';
-    const level = { True: isFault ? 'bad' : 'good', False: isFault ? 'good' : lack }[status] ?? 'busy';
+    const level = { True: isProblem ? 'bad' : 'good', False: isProblem ? 'good' : lack }[status] ?? 'busy';
     return h('li', {}, badge({ level, label: [type, ': ', status] }),
       h('span.muted', {}, age(lastTransitionTime)), (message || reason) && h('p.muted', {}, message || reason));
   });

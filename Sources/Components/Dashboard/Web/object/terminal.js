@@ -33,7 +33,7 @@ function makeTerminal() {
 
 export function showTerminal(view, subject) {
   let container = subject.object.metadata.annotations?.['kubectl.kubernetes.io/default-container'];
-  let [shell, remark, isRead] = [null, '', false];
+  let [shell, note, isRead] = [null, '', false];
   let listeners = [];
   let waiting = 0;
 
@@ -45,7 +45,7 @@ export function showTerminal(view, subject) {
 
   function onEnd(sentence) {
     shell?.close();
-    [shell, remark] = [null, sentence];
+    [shell, note] = [null, sentence];
     view.drawNow();
   }
 
@@ -89,6 +89,6 @@ export function showTerminal(view, subject) {
             { key: 'shell', class: 'primary', disabled: !container }),
         checkbox('Screen reader', isRead, setReading)),
       h('div.card', {}, shell || listeners.length ? screen : placeholder),
-      h('p.footnote', { role: 'status' }, shell ? `A shell in ${container}. Shift Esc leaves the terminal.` : remark));
+      h('p.footnote', { role: 'status' }, shell ? `A shell in ${container}. Shift Esc leaves the terminal.` : note));
   });
 }

@@ -5,7 +5,7 @@ import { Diagnosis } from '../api/why.js';
 import { h, render } from '../core/dom.js';
 import { count, grouped } from '../core/format.js';
 import { href } from '../core/route.js';
-import { diagnosedHealth, healthOf, hidesFaults, isUnwell, symptomsOf } from '../model/health.js';
+import { diagnosedHealth, healthOf, hidesProblems, isUnwell, symptomsOf } from '../model/health.js';
 import { causeChains, diagnosisGaps } from '../widgets/causes.js';
 import { icon } from '../widgets/icons.js';
 import { ObjectTable } from '../widgets/object-table.js';
@@ -22,7 +22,7 @@ function tile({ kind, items, error, isLoading }, diagnosis, isPast) {
   const unwell = healths.filter(isUnwell);
   const level = unwell.some((health) => health.level === 'bad') ? 'bad' : 'busy';
   let health = { level: 'good', label: 'Healthy' };
-  if (isPast && hidesFaults(kind)) health = { level: 'idle', label: 'Not checked' };
+  if (isPast && hidesProblems(kind)) health = { level: 'idle', label: 'Not checked' };
   if (unwell.length) health = { level, label: `${grouped(unwell.length)} not ready` };
   if (!items.length) health = { level: 'idle', label: 'None' };
   if (error) health = { level: 'idle', label: error.code === 403 ? 'No access' : 'Unknown' };

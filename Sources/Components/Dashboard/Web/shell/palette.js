@@ -74,18 +74,18 @@ export function openPalette() {
     const far = objects.filter((object) => !isNear(object));
     const places = ranked([...pages, ...allKinds()], namesOfKind, text);
     const begins = (place) => namesOfKind(place).some((word) => word.startsWith(text));
-    const entryOf = ({ id, title, group }) => ({ title, remark: group, target: href([id]) });
+    const entryOf = ({ id, title, group }) => ({ title, detail: group, target: href([id]) });
     return [
       ...places.filter(begins).map(entryOf),
       ...[...near, ...far].slice(0, mostObjects).map((object) => ({
-        title: object.name, remark: [object.kind.name, object.namespace].filter(Boolean).join(' in '),
+        title: object.name, detail: [object.kind.name, object.namespace].filter(Boolean).join(' in '),
         target: objectHref(object.kind, object),
       })),
       ...places.filter((place) => !begins(place)).map(entryOf),
     ];
   }
 
-  function remark(entries) {
+  function footnote(entries) {
     const { sources } = objectQuery(text);
     if (sources.some((kind) => (names.get(kind) ?? null) === null)) return 'Searching…';
     const unread = sources.filter((kind) => !names.get(kind)).map(({ title }) => title);
@@ -121,8 +121,8 @@ export function openPalette() {
       }),
       h('ul', { id: 'destinations', role: 'listbox' }, entries.map((entry, position) => h('li', {
         id: `destination-${position}`, role: 'option', 'aria-selected': position === index, onclick: () => go(entry),
-      }, h('span', {}, entry.title), h('span.muted', {}, entry.remark)))),
-      remark(entries) && h('p.footnote', { role: 'status' }, remark(entries)));
+      }, h('span', {}, entry.title), h('span.muted', {}, entry.detail)))),
+      footnote(entries) && h('p.footnote', { role: 'status' }, footnote(entries)));
     dialog.querySelector('[aria-selected=true]')?.scrollIntoView({ block: 'nearest' });
   }
 

@@ -54,8 +54,8 @@ const traffic = (title, type, side) => ({
 function verdict(status) {
   const conditions = conditionsOf({ status });
   if (!conditions.length) return badge({ level: 'busy', label: 'No answer yet' });
-  const isFault = (type) => ['Conflicted', 'PartiallyInvalid', 'OverlappingTLSConfig'].includes(type);
-  const failure = conditions.find((it) => (isFault(it.type) ? it.status === 'True' : it.status !== 'True'));
+  const isProblem = (type) => ['Conflicted', 'PartiallyInvalid', 'OverlappingTLSConfig'].includes(type);
+  const failure = conditions.find((it) => (isProblem(it.type) ? it.status === 'True' : it.status !== 'True'));
   return lines([badge({ level: failure ? 'bad' : 'good', label: failure?.reason ?? 'Accepted' }), failure?.message]);
 }
 

@@ -73,7 +73,7 @@ const fateColumn = {
   cell: ({ fate }) => fate && h('span.chip', { class: fate }, fate),
 };
 
-/** A table of the objects of one kind, with their health and the causes of their faults. */
+/** A table of the objects of one kind, with their health and the causes of their problems. */
 export class ObjectTable {
   #kind;
   #table;

@@ -1,6 +1,6 @@
 import { element, h } from '../core/dom.js';
 import { loadLibraries } from '../core/libraries.js';
-import { syntaxFaults } from '../model/positions.js';
+import { syntaxDiagnostics } from '../model/positions.js';
 import { openDialog } from './dialog.js';
 import { button, failureNote, loadingState } from './parts.js';
 
@@ -20,7 +20,8 @@ export class YamlDialog {
 
   /**
    * @param {function(): (string|Promise<string>)} options.load Returns the first text.
-   * @param {function(): Promise} options.preview Calls `show`. Its error may have `faults`, each with a `line` from 0.
+   * @param {function(): Promise} options.preview Calls `show`. Its error may have `diagnostics`, each with a
+   *   `line` from 0.
    * @param {string} [options.hint] The sentence above the editor.
    */
   constructor(title, { load, preview, hint }) {
@@ -59,19 +60,19 @@ export class YamlDialog {
     return async () => {
       if (this.#isBusy) return;
       this.#isBusy = true;
-      await step().catch((error) => this.edit(failureNote(error), error.faults));
+      await step().catch((error) => this.edit(failureNote(error), error.diagnostics));
       this.#isBusy = false;
     };
   }
 
-  /** Goes to the editor, with the cursor at the first fault. */
-  edit(above = this.#hint && h('p.muted', {}, this.#hint), faults = []) {
+  /** Goes to the editor, with the cursor at the first error. */
+  edit(above = this.#hint && h('p.muted', {}, this.#hint), diagnostics = []) {
     const buttons = this.#editor && button('Preview', this.#preview, { class: 'primary', key: 'preview' });
     this.show({ above, buttons });
     if (!this.#editor) return;
     this.#editor.refresh();
-    this.#mark(faults);
-    if (faults.length) this.#editor.setCursor(faults[0].line);
+    this.#mark(diagnostics);
+    if (diagnostics.length) this.#editor.setCursor(diagnostics[0].line);
     this.#editor.scrollIntoView(null, 80);
     this.#editor.focus();
   }
@@ -101,20 +102,20 @@ export class YamlDialog {
       clearTimeout(timer);
       const marks = this.#marks;
       // The server's answer may have marked other lines meanwhile.
-      timer = setTimeout(() => marks === this.#marks && this.#mark(syntaxFaults(this.text)), typingPause);
+      timer = setTimeout(() => marks === this.#marks && this.#mark(syntaxDiagnostics(this.text)), typingPause);
     });
     return editor;
   }
 
-  #mark(faults) {
+  #mark(diagnostics) {
     const editor = this.#editor;
     for (const widget of this.#marks) {
-      editor.removeLineClass(widget.line, 'background', 'faulty');
+      editor.removeLineClass(widget.line, 'background', 'invalid-line');
       widget.clear();
     }
-    this.#marks = faults.map(({ line, message }) => {
-      const handle = editor.addLineClass(Math.min(line, editor.lastLine()), 'background', 'faulty');
-      return editor.addLineWidget(handle, element('div.fault', {}, message));
+    this.#marks = diagnostics.map(({ line, message }) => {
+      const handle = editor.addLineClass(Math.min(line, editor.lastLine()), 'background', 'invalid-line');
+      return editor.addLineWidget(handle, element('div.diagnostic', {}, message));
     });
   }
 }
