@@ -4,9 +4,12 @@ internal import CArchive
 package struct ArchiveError: Error, Sendable, CustomStringConvertible {
     /// The failed operation and libarchive's error message.
     package var message: String
+    /// The error of the archive's destination, if that has refused the bytes.
+    package var cause: (any Error)?
 
-    init(_ message: String) {
+    init(_ message: String, cause: (any Error)? = nil) {
         self.message = message
+        self.cause = cause
     }
 
     /// Creates an error from libarchive's last failure.

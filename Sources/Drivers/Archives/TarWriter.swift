@@ -130,6 +130,6 @@ package final class TarWriter {
     }
 
     private func failure(_ attempt: String) -> ArchiveError {
-        self.sink.error.map { ArchiveError("cannot \(attempt): \($0)") } ?? ArchiveError(self.raw, attempt)
+        self.sink.error.map { ArchiveError("cannot \(attempt): \($0)", cause: $0) } ?? ArchiveError(self.raw, attempt)
     }
 }

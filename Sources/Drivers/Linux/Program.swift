@@ -19,6 +19,8 @@ package struct Program: Sendable {
     private let name: String
     /// The absolute path of the program's file.
     package let path: String
+    /// The variables that it gets beside those of this process, each as `NAME=value`.
+    package var variables: [String] = []
     /// The source of the threads. The default has 255 for the whole process, so it is not for programs that may hang.
     package var runner: Runner = { body in
         try await withCheckedThrowingContinuation { continuation in
@@ -116,7 +118,8 @@ package struct Program: Sendable {
 
     /// Describes a run of the program, for a caller that starts it itself.
     package func child(_ arguments: [String]) -> Child {
-        Child(path: self.path, arguments: arguments, environment: self.ownEnvironment + CurrentProcess.environment)
+        let environment = self.variables + self.ownEnvironment + CurrentProcess.environment
+        return Child(path: self.path, arguments: arguments, environment: environment)
     }
 
     private func check(_ outcome: Child.Outcome) throws {
