@@ -19,7 +19,7 @@ extension SettingDescriptor {
     /// Returns the problem with a flag's text that an unset variable in a script has probably left empty.
     func problem(withEmpty text: String) -> String? {
         guard self.traits.contains(.neverEmpty) else { return nil }
-        if text.isEmpty { return "is empty; `martlet config unset` goes back to a default" }
+        if text.isEmpty { return "is empty; \(ChosenCluster.unsetCommand()) goes back to a default" }
         if case .list = self.form, ",\(text),".contains(",,") { return "\(text) has an empty item" }
         return nil
     }

@@ -103,7 +103,7 @@ extension AnySetting {
         let key = self.descriptor.key
         if let place = self.entry?.origin.place { return "\n\(self.flag) is \(key) in \(place)." }
         guard self.entry?.origin == .saved else { return "" }
-        let remedy = self.descriptor.traits.contains(.identity) ? "" : "; `martlet config unset \(key)` forgets it"
+        let remedy = self.descriptor.traits.contains(.identity) ? "" : "; \(ChosenCluster.unsetCommand(key)) forgets it"
         return "\n\(self.flag) is saved from an earlier start\(remedy)."
     }
 }
