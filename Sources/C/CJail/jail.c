@@ -21,6 +21,7 @@ static int lower_limit(int resource, rlim_t value) {
     struct rlimit limit;
     if (getrlimit(resource, &limit) != 0) return -1;
     if (value < limit.rlim_cur) limit.rlim_cur = value;
+    /* Any process may raise its soft limit up to the hard one. */
     limit.rlim_max = limit.rlim_cur;
     return setrlimit(resource, &limit);
 }
@@ -49,6 +50,7 @@ static int make_root(int tree, int descriptors) {
 
 /* Puts the new root on `directory` in a mount namespace, and takes it off again if that fails. */
 static int enter(const char *directory, int tree, int descriptors) {
+    /* Shared mounts would pass the changes below on to the machine's own namespace. */
     if (unshare(CLONE_NEWNS) != 0 || mount(NULL, "/", NULL, MS_REC | MS_PRIVATE, NULL) != 0) return errno;
     if (mount("tmpfs", directory, "tmpfs", MS_NOSUID | MS_NODEV | MS_NOEXEC, "size=4k,nr_inodes=8") != 0) return errno;
     if (chdir(directory) == 0 && make_root(tree, descriptors) == 0) return 0;
@@ -63,6 +65,7 @@ int martlet_jail_enter(const char *directory) {
     int tree = open_tree(AT_FDCWD, directory, OPEN_TREE_CLONE | OPEN_TREE_CLOEXEC);
     int descriptors = tree < 0 ? -1 : open_tree(AT_FDCWD, "/proc/self/fd", OPEN_TREE_CLONE | OPEN_TREE_CLOEXEC);
     int result = descriptors < 0 ? errno : enter(directory, tree, descriptors);
+    /* A descriptor of a directory outside would lead out of the new root. */
     closefrom(3);
     return result;
 }
@@ -83,6 +86,7 @@ static int allow_below(int rules, const char *path, uint64_t access) {
     if (rule.parent_fd < 0) return errno;
     struct stat status;
     const uint64_t of_files = LANDLOCK_ACCESS_FS_READ_FILE | LANDLOCK_ACCESS_FS_WRITE_FILE | LANDLOCK_ACCESS_FS_EXECUTE;
+    /* Landlock rejects a rule that gives a file the rights of a directory. */
     if (fstat(rule.parent_fd, &status) == 0 && !S_ISDIR(status.st_mode)) rule.allowed_access &= of_files;
     int result = syscall(SYS_landlock_add_rule, rules, LANDLOCK_RULE_PATH_BENEATH, &rule, 0) == 0 ? 0 : errno;
     close(rule.parent_fd);

@@ -25,6 +25,7 @@ int martlet_jail_become_user(uint32_t user, uint32_t group) {
         if (capability == CAP_DAC_READ_SEARCH || capability == CAP_NET_BIND_SERVICE) continue;
         if (prctl(PR_CAPBSET_DROP, capability, 0L, 0L, 0L) != 0) break;
     }
+    /* The groups go first: changing them needs a capability that is no longer effective after the user has changed. */
     if (setgroups(0, NULL) != 0 || setresgid(group, group, group) != 0) return errno;
     if (setresuid(user, user, user) != 0) return errno;
     return prctl(PR_SET_KEEPCAPS, 0L, 0L, 0L, 0L) == 0 ? 0 : errno;
@@ -36,6 +37,7 @@ int martlet_jail_keep_capabilities(bool searches, bool binds, bool executes) {
     struct __user_cap_data_struct sets[2] = {{.effective = kept, .permitted = kept}};
     if (executes) sets[0].inheritable = kept;
     if (syscall(SYS_capset, &header, sets) != 0) return errno;
+    /* For a user other than root and a program without file capabilities, only ambient ones survive execve. */
     for (unsigned long capability = 0; executes && capability < 32; capability++) {
         if ((kept >> capability & 1) == 0) continue;
         if (prctl(PR_CAP_AMBIENT, PR_CAP_AMBIENT_RAISE, capability, 0L, 0L) != 0) return errno;

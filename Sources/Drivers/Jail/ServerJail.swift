@@ -36,6 +36,7 @@ package struct ServerJail {
         var gaps: [String] = []
         let present = self.directories.filter(Files.exists)
         let executes = self.program != nil
+        // Making a rule opens its path, which root can do where the new user cannot.
         let rules = self.makeRules()
         try require("setresuid", martlet_jail_become_user(self.user.id, self.user.group))
         let hidden = present.first { access($0, X_OK) != 0 }
@@ -44,6 +45,7 @@ package struct ServerJail {
         if self.resolvesNames, hidden == nil, rules >= 0 { martlet_jail_allow(rules, "/run", false, false) }
         try require("capset", martlet_jail_keep_capabilities(hidden != nil, self.bindsLowPorts, executes))
         gaps.attempt("Landlock (Linux 5.19)", rules < 0 ? -rules : martlet_jail_enforce_rules(rules))
+        // The filter comes last, since it forbids the system calls of the steps before it.
         gaps.attempt("seccomp", martlet_jail_filter_server_calls(executes))
         return gaps
     }

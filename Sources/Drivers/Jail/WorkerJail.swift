@@ -19,16 +19,20 @@ package struct WorkerJail {
     /// - Throws: `SyscallError` if a step fails that every kernel supports.
     package init(directory: String?, time: Duration) throws {
         self.root = directory
+        // If memory runs out, the kernel should rather end a worker than the node's own processes.
         OOMAdjustment.current = 1000
         // This reads /proc, which is out of reach later.
         _ = UserNamespace.current
+        // This also sets `no_new_privs`, without which Landlock and seccomp need `CAP_SYS_ADMIN`.
         try require("setrlimit", martlet_jail_limit(Self.memoryBytesMax, UInt64(time.components.seconds)))
+        // This must come before Landlock, which forbids all changes to mounts.
         if let directory, self.gaps.attempt("a separate root (Linux 5.12)", martlet_jail_enter(directory)) {
             self.root = MARTLET_JAIL_TREE
         }
         let restriction = self.root.map { martlet_jail_restrict_files($0) } ?? martlet_jail_restrict_files(nil)
         self.gaps.attempt("Landlock (Linux 5.19)", restriction)
         try require("capset", martlet_jail_drop_capabilities(directory != nil))
+        // The filter comes last, since it forbids the system calls of the steps before it.
         self.gaps.attempt("seccomp", martlet_jail_filter_calls(directory != nil))
     }
 }

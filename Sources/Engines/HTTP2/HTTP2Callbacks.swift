@@ -79,15 +79,18 @@ enum HTTP2Callbacks {
             guard let flags, let sink = HTTP2Callbacks.sink(user), let body = sink.outgoing[streamID] else {
                 return Int(NGHTTP2_ERR_TEMPORAL_CALLBACK_FAILURE.rawValue)
             }
+            // A count of 0 would send an empty DATA frame. A deferred stream rests until `HTTP2Session.resume`.
             guard body.bytes > 0 || body.isEnded else {
                 body.isDeferred = true
                 return Int(NGHTTP2_ERR_DEFERRED.rawValue)
             }
+            // nghttp2 has limited `room` to the frame size and to both of the peer's windows (RFC 9113 §6.9.1).
             let count = min(body.bytes, room)
             flags.pointee |= NGHTTP2_DATA_FLAG_NO_COPY.rawValue
             if body.isEnded, count == body.bytes {
                 flags.pointee |= NGHTTP2_DATA_FLAG_EOF.rawValue
                 if !body.trailers.isEmpty {
+                    // The trailers' HEADERS frame must be the one that ends the stream (RFC 9113 §8.1).
                     flags.pointee |= NGHTTP2_DATA_FLAG_NO_END_STREAM.rawValue
                     sink.block.append(body.trailers)
                     _ = sink.block.submit { nghttp2_submit_trailer(session, streamID, $0, $1) }

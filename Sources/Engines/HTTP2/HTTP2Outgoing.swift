@@ -24,6 +24,7 @@ final class HTTP2Outgoing {
     /// Discards the body, including its end and its trailers.
     func drop() {
         self.chunks.removeAll()
+        // An emptied body that still counted as ended would look complete to nghttp2.
         self.isEnded = false
         self.trailers = []
     }

@@ -28,7 +28,10 @@ extension HTTP2Session {
     }
 
     private static func set(_ configuration: HTTP2Configuration, on options: OpaquePointer) {
+        // nghttp2 would reopen a window as soon as data arrive, so that a slow reader's backlog had no limit. Instead,
+        // the owner does it by `consume` (RFC 9113 §5.2).
         nghttp2_option_set_no_auto_window_update(options, 1)
+        // Closed streams would be kept only for the priority tree, which RFC 9113 §5.3.2 deprecates.
         nghttp2_option_set_no_closed_streams(options, 1)
         nghttp2_option_set_no_http_messaging(
             options,
@@ -37,10 +40,13 @@ extension HTTP2Session {
         // Go's clients send values with outer blanks, and its servers accept them. A reset is retried without end.
         nghttp2_option_set_no_rfc9113_leading_and_trailing_ws_validation(options, 1)
         nghttp2_option_set_max_reserved_remote_streams(options, 0)
+        // A peer that sends PING or SETTINGS and never reads would fill the memory with answers (RFC 9113 §10.5).
         nghttp2_option_set_max_outbound_ack(options, configuration.outboundAcksMax)
         nghttp2_option_set_max_settings(options, configuration.settingsEntriesMax)
+        // A reset stream has caused work, but no longer counts towards the limit on streams (CVE-2023-44487).
         nghttp2_option_set_stream_reset_rate_limit(options, configuration.resetsBurst, configuration.resetsPerSecond)
         nghttp2_option_set_max_send_header_block_length(options, Self.sentHeaderBytesMax)
+        // A header block that never ends would keep the decoder busy for ever (CVE-2024-28182).
         nghttp2_option_set_max_continuations(options, Self.continuationsMax(for: configuration))
     }
 

@@ -42,6 +42,8 @@ package struct HTTP2Session: ~Copyable {
             settings.append(Self.setting(NGHTTP2_SETTINGS_MAX_CONCURRENT_STREAMS, configuration.concurrentStreamsMax))
         }
         try Self.check(nghttp2_submit_settings(owned.raw, 0, settings, settings.count), "submit settings")
+        // The setting above is for streams only. The connection's window starts at 65,535 bytes, and only a
+        // WINDOW_UPDATE enlarges it (RFC 9113 §6.9.2).
         let window = Int32(clamping: configuration.connectionWindowBytes)
         try Self.check(nghttp2_session_set_local_window_size(owned.raw, 0, 0, window), "set the connection window")
         self.sink = sink
@@ -90,6 +92,7 @@ package struct HTTP2Session: ~Copyable {
 
     /// Returns the next bytes to send, up to about `limit`; empty if there are none now.
     package mutating func nextOutput(upTo limit: Int) throws(HTTP2Error) -> [ByteBuffer] {
+        // What is not taken stays queued by stream, where a reset can still drop it and control frames can overtake it.
         while self.sink.output.bytes < limit {
             var bytes: UnsafePointer<UInt8>?
             let before = self.sink.output.bytes
@@ -185,6 +188,7 @@ package struct HTTP2Session: ~Copyable {
 
     /// Lets the peer send `bytes` more bytes on the stream, or on the connection if `streamID` is nil.
     package mutating func consume(_ streamID: HTTP2StreamID?, _ bytes: Int) {
+        // The two windows are reopened separately, so that one unread stream need not stall the whole connection.
         if let streamID {
             nghttp2_session_consume_stream(self.owned.raw, streamID.rawValue, bytes)
         } else {
@@ -193,6 +197,7 @@ package struct HTTP2Session: ~Copyable {
     }
 
     private func resume(_ streamID: HTTP2StreamID, _ body: HTTP2Outgoing) {
+        // A body that waits for the peer's window is not deferred in this sense: nghttp2 resumes it by itself.
         guard body.isDeferred else { return }
         body.isDeferred = false
         nghttp2_session_resume_data(self.owned.raw, streamID.rawValue)

@@ -122,6 +122,7 @@ final class HTTP2Sink {
             return .proceed
         case NGHTTP2_DATA.rawValue:
             if isEnd { self.events.append(.end(streamID)) }
+            // Flow control does not slow down a flood of frames that are empty or only padding (CVE-2019-9518).
             return isEnd || frame.hd.length > frame.data.padlen ? .proceed : self.countControlFrame()
         case NGHTTP2_PING.rawValue:
             if isAck { self.events.append(.pong(Self.number(frame.ping.opaque_data))) }
@@ -150,6 +151,7 @@ final class HTTP2Sink {
         }
         let isRequest = frame.headers.cat == NGHTTP2_HCAT_REQUEST
         let isEnd = frame.hd.flags & UInt8(NGHTTP2_FLAG_END_STREAM.rawValue) != 0
+        // Trailers must end their stream (RFC 9113 §8.1).
         return !rules.isComplete || !isRequest && !isEnd
     }
 
@@ -187,6 +189,7 @@ final class HTTP2Sink {
     }
 
     func closed(_ streamID: Int32, _ code: UInt32) {
+        // The rest of this body will never be sent, and must not count as a backlog for ever.
         if let body = self.outgoing.removeValue(forKey: streamID) { self.unsentBytes -= body.bytes }
         // Right after `headNotSent`, nghttp2 closes the stream of a request itself.
         if case .closed(let last, _) = self.events.last, last.rawValue == streamID { return }
@@ -204,6 +207,7 @@ final class HTTP2Sink {
     func sent(_ streamID: Int32, frameHeader: UnsafeBufferPointer<UInt8>, bytes: Int) {
         self.output.append(UnsafeRawBufferPointer(frameHeader))
         guard bytes > 0 else { return }
+        // The peer answers data with WINDOW_UPDATE frames, which in a long download must not add up to a flood.
         self.refillControlFrames()
         self.outgoing[streamID]?.move(bytes, to: &self.output)
         precondition(bytes <= self.unsentBytes, "sent \(bytes) of \(self.unsentBytes) bytes")

@@ -80,6 +80,7 @@ package struct Membership: Hashable, Sendable {
     private static func majorityValue(_ voters: [NodeID], _ reached: (NodeID) -> UInt64) -> UInt64 {
         if voters.count == 1 { return reached(voters[0]) }
         let values = voters.map(reached).sorted(by: >)
+        // In descending order, this is the greatest value that more than half of the voters have reached.
         return values.isEmpty ? 0 : values[values.count / 2]
     }
 }

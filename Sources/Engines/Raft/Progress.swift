@@ -74,12 +74,14 @@ struct Progress: Sendable {
     mutating func didAccept(_ index: LogIndex) -> Bool {
         while let first = self.inFlight.first, first.lastIndex <= index { self.forgetFirst() }
         let hasAdvanced = index > self.matchIndex
+        // Responses can be reordered or repeated, so neither index moves back.
         self.matchIndex = max(self.matchIndex, index)
         self.nextIndex = max(self.nextIndex, index.next)
         switch self.mode {
         case .probing:
             self.startReplicating()
         case .snapshot(let pending):
+            // A late answer to an earlier append does not show that the snapshot has arrived.
             if let pending, self.matchIndex >= pending.index { self.startReplicating() }
         case .replicating:
             break
@@ -95,6 +97,7 @@ struct Progress: Sendable {
             guard previousIndex > self.matchIndex else { return }
             self.startProbing()
         case .probing:
+            // The answer to an earlier probe would undo the progress of the search.
             guard self.nextIndex.previous == previousIndex else { return }
             // The hint skips many entries in one round trip, where the paper goes back by one (Raft §5.3).
             let next = max(self.matchIndex.next, min(previousIndex, hintIndex.next))
@@ -111,6 +114,7 @@ struct Progress: Sendable {
         self.hasAnswered = true
         switch self.mode {
         case .probing: self.mode = .probing(isPaused: false)
+        // If all messages in flight were lost, no acknowledgement would ever make room for another.
         case .replicating: if self.isFull(settings) { self.forgetFirst() }
         case .snapshot: break
         }
@@ -126,6 +130,7 @@ struct Progress: Sendable {
     /// If `isPaused` is true, nothing is sent until the follower responds again.
     mutating func startProbing(isPaused: Bool = false) {
         self.mode = .probing(isPaused: isPaused)
+        // The message with the commit index may be among the lost ones.
         self.toldCommitIndex = .zero
         self.nextIndex = self.matchIndex.next
         self.forgetAll()

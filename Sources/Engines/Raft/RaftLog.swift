@@ -30,6 +30,7 @@ struct RaftLog: Sendable {
         self.base = base
         self.entries = Deque(entries)
         self.durableIndex = expected.previous
+        // What was applied was committed, even if the hard state that said so was never synced.
         self.commitIndex = appliedIndex
         self.handedOutIndex = appliedIndex
         self.uncommittedBytes = self.weight(from: appliedIndex.next, through: expected.previous)
@@ -85,6 +86,7 @@ struct RaftLog: Sendable {
             }
             self.uncommittedBytes -= self.weight(from: start, through: self.lastIndex)
             self.entries.removeSubrange(self.offset(of: start)...)
+            // The disk still has the replaced entries, so the next `Ready` must write the log from here on.
             self.durableIndex = min(self.durableIndex, start.previous)
         }
         self.entries.append(contentsOf: incoming[firstNew...])

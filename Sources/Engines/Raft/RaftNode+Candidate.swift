@@ -48,6 +48,7 @@ extension RaftNode {
     }
 
     mutating func didVote(_ peer: NodeID, granted: Bool, isPreVote: Bool) {
+        // A granted pre-vote promises nothing, so a late one must not be counted as a vote.
         guard self.role == (isPreVote ? .preCandidate : .candidate) else { return }
         self.votes[peer] = self.votes[peer] ?? granted
         let votes = self.votes

@@ -1,6 +1,7 @@
 extension RaftNode {
     mutating func becomeFollower(term: Term, leader: NodeID?) {
         precondition(term >= self.term, "follower of term \(term) after term \(self.term)")
+        // Within a term the vote is kept, since a second one could elect a second leader (Raft §5.2).
         if term > self.term {
             self.term = term
             self.vote = nil
@@ -36,6 +37,7 @@ extension RaftNode {
             self.send(.appendAccepted(matchIndex: self.log.commitIndex), to: leader)
             return
         }
+        // If this entry matches, so do all before it (the Log Matching Property, Raft §5.3).
         guard self.log.term(at: previous.index) == previous.term else {
             // Entries of later terms than the leader's at that point can not match: skip them all at once.
             var hint = min(previous.index.previous, self.log.lastIndex)
@@ -59,6 +61,7 @@ extension RaftNode {
 
     mutating func install(_ snapshot: LogSnapshot, from leader: NodeID) {
         self.require(.follower)
+        // A late snapshot must not take back entries that are committed here.
         guard snapshot.index > self.log.commitIndex else {
             self.send(.appendAccepted(matchIndex: self.log.commitIndex), to: leader)
             return
@@ -69,6 +72,7 @@ extension RaftNode {
             self.send(.appendAccepted(matchIndex: snapshot.index), to: leader)
             return
         }
+        // The log ends before the snapshot or conflicts with it, so none of it can be kept (Raft §7).
         self.log.restore(snapshot)
         self.memberships = [(snapshot.index, snapshot.membership)]
         self.pending.snapshot = snapshot

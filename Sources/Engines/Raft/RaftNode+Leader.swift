@@ -6,6 +6,7 @@ extension RaftNode {
         self.electionElapsed = 0
         self.heartbeatElapsed = 0
         self.transfer = nil
+        // Nothing is known about the other logs, which other leaders may have changed (Raft figure 2).
         self.progress = [:]
         for peer in self.membership.all {
             self.progress[peer] = Progress(nextIndex: self.log.lastIndex.next, now: self.now)
@@ -90,6 +91,7 @@ extension RaftNode {
         let progress = self.progress
         let quorumIndex = self.membership.quorumIndex { progress[$0]?.matchIndex ?? .zero }
         precondition(quorumIndex <= self.lastIndex, "a quorum has \(quorumIndex), the leader \(self.lastIndex)")
+        // An entry of an earlier term can still be replaced although a majority has it (Raft figure 8).
         guard self.log.term(at: quorumIndex) == self.term, self.log.commit(to: quorumIndex) else { return }
         self.startEarlyReads()
     }
@@ -183,6 +185,7 @@ extension RaftNode {
     /// Reports that a snapshot could not be created or delivered.
     package mutating func snapshotFailed(for peer: NodeID) {
         guard case .snapshot = self.progress[peer]?.mode else { return }
+        // Without the pause, the leader would make one snapshot after another for a member that is down.
         self.progress[peer]?.startProbing(isPaused: true)
     }
 

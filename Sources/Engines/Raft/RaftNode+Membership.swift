@@ -10,6 +10,7 @@ extension RaftNode {
         guard self.role == .leader else { throw RaftRequestError(.notLeader) }
         guard self.transfer == nil else { throw RaftRequestError(.transferUnderway) }
         guard !target.voters.isEmpty, !target.isJoint else { throw RaftRequestError(.invalid) }
+        // Two changes at once could leave two majorities that do not overlap (dissertation §4.1).
         guard self.mayChangeMembership, !self.membership.isJoint else { throw RaftRequestError(.changeUnderway) }
         let change = MembershipChange(membership: self.membership.step(to: target), context: context)
         let entry = self.appendOwn(.membership, change.encoded())
@@ -51,6 +52,7 @@ extension RaftNode {
             self.progress[peer] = nil
         }
         if let transfer = self.transfer, !membership.isVoter(transfer.target) { self.transfer = nil }
+        // A leader that removes itself goes on leading until that change is committed (dissertation §4.2.2).
         if !membership.isVoter(self.id), self.memberships.count == 1 { self.stepDown() }
         // The members that have answered may form a quorum now, and a sole voter gets no more answers.
         if self.role == .leader { self.answerConfirmedReads() }

@@ -32,6 +32,7 @@ extension RaftNode {
             )
         case .heartbeat(let commitIndex, let round):
             self.follow(message.from)
+            // This is safe without a consistency check only because `sendHeartbeats` limits the index.
             _ = self.log.commit(to: commitIndex)
             self.send(.heartbeatResponse(round: round), to: message.from)
         case .snapshot(let snapshot):

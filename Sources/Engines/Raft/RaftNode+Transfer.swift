@@ -16,6 +16,7 @@ extension RaftNode {
     /// Tells the transfer's target to start an election once it has the whole log.
     mutating func continueTransfer() {
         guard let transfer = self.transfer else { return }
+        // With a shorter log, the target might lose the election (Raft §5.4.1).
         guard self.progress[transfer.target]?.matchIndex == self.log.lastIndex else { return }
         self.send(.timeoutNow, to: transfer.target)
     }

@@ -72,11 +72,13 @@ package struct RaftNode: Sendable {
         self.term = max(hardState.term, entries.last?.term ?? base.term)
         self.vote = hardState.term == self.term ? hardState.vote : nil
         self.log = try RaftLog(base: base, entries: entries, appliedIndex: appliedIndex)
+        // A membership counts as soon as it is in the log, committed or not (dissertation §4.1).
         for entry in entries where entry.index > appliedIndex {
             if let change = entry.membershipChange { self.memberships.append((entry.index, change.membership)) }
         }
         _ = self.log.commit(to: hardState.commitIndex)
         self.electionTimeout = settings.electionTicks
+        // Members with the same seed must still time out at different moments, or they split the vote (Raft §5.2).
         self.random = SeededGenerator(seed: settings.seed ^ settings.id.rawValue)
         self.persistedHardState = hardState
         self.resetElectionTimer()
@@ -121,6 +123,8 @@ package struct RaftNode: Sendable {
             self.forwarding.append(data)
             return .forwarded
         }
+        // During a transfer the log must stop growing, or the target might never catch up (dissertation §3.10). The
+        // size limit keeps a leader without a quorum from filling its memory.
         guard self.transfer == nil, self.log.uncommittedBytes < self.settings.uncommittedBytesMax else {
             return .dropped
         }

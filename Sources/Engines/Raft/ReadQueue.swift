@@ -54,6 +54,7 @@ struct ReadQueue: Sendable {
     mutating func takeConfirmed(self id: NodeID, in membership: Membership) -> (reads: [Confirmed], isNextDue: Bool) {
         guard self.isUnderway else { return ([], !self.next.isEmpty) }
         let confirmed = self.confirmed
+        // The leader confirms every round itself, but that counts only while it is a voter.
         let reached = membership.quorumValue { $0 == id ? UInt64.max : confirmed[$0] ?? 0 }
         guard reached >= self.round else { return ([], false) }
         self.isUnderway = false

@@ -62,6 +62,7 @@ enum LogFrame {
         guard offset + Self.headerSize <= segment.count else { return .empty }
         let header = segment[offset..<offset + Self.headerSize]
         if Zeros.fill(header) { return .empty }
+        // A header lies within one sector and cannot be torn, so a wrong one is damage.
         guard let length = Self.length(header, salt: salt, offset: offset) else {
             return .damaged("frame header is corrupt")
         }
@@ -94,6 +95,7 @@ enum LogFrame {
     }
 
     private static func headerChecksum(_ fields: ArraySlice<UInt8>, salt: UInt64, offset: Int) -> UInt32 {
+        // With the offset in the checksum, a frame that the disk has put in the wrong place is not valid.
         Checksum.of(fields, after: Checksum.of(UInt64(offset), after: Checksum.of(salt)))
     }
 

@@ -81,6 +81,7 @@ struct SegmentScan {
                 try self.finish(bytes, name: name, isLast: isLast, resumeAt: offset)
                 return
             case .torn(let next):
+                // A segment is synced before the next one is created, so only the last can end in a torn write.
                 guard isLast else { throw .corrupt(name, at: offset, "frame is incomplete, and more segments follow") }
                 self.torn = offset..<next
                 try self.finish(bytes, name: name, isLast: isLast, resumeAt: next)
@@ -100,6 +101,8 @@ struct SegmentScan {
     ) throws(StorageError) {
         guard let dirty = Zeros.end(in: bytes[offset...]) else { return }
         guard isLast else { throw .corrupt(name, at: self.end, "bytes beyond the last frame") }
+        // Each frame is synced before the next is written. So an intact one further on proves that the missing one was
+        // durable, and may have been acknowledged.
         guard LogFrame.next(in: bytes, from: offset, salt: self.header.salt) == nil else {
             throw .corrupt(name, at: self.end, "a frame is missing before the one found after offset \(dirty)")
         }

@@ -93,6 +93,7 @@ package final class WriteAheadLog {
                 isFirst: position == 0
             )
             guard let scan else {
+                // An interrupted creation cannot explain this if the segment is known to have been complete.
                 guard !needsSegment else { throw .corrupt(name, at: 0, "the segment is empty") }
                 try disk.remove(name)
                 break
@@ -106,6 +107,7 @@ package final class WriteAheadLog {
             if let before = active { sealed.append((before.header.sequence, scan.header.base.index)) }
             active = Segment(header: scan.header, file: file, size: bytes.count, end: scan.end)
             if let torn = scan.torn {
+                // Recovery knows a torn frame by its sectors of zeros, so the next frame must be written over zeros.
                 try file.write(Array(repeating: 0, count: torn.count), at: torn.lowerBound)
                 contents.tornBytes = torn.count
             }
@@ -161,6 +163,7 @@ package final class WriteAheadLog {
         let frame = LogFrame.encode(header.encoded(), salt: 0, offset: 0)
         let size = max(settings.segmentSize, frame.count + Self.room(forPayload: payload))
         do throws(StorageError) {
+            // Appends then leave the file's size alone, which their syncs would otherwise have to write too.
             try file.allocate(size)
         } catch {
             // Free the partly allocated space, so that other writers can go on.
@@ -169,6 +172,7 @@ package final class WriteAheadLog {
         }
         try file.write(frame, at: 0)
         try file.sync()
+        // Syncing a file does not make its name durable (fsync(2)).
         try disk.sync()
         return Segment(header: header, file: file, size: size, end: frame.count)
     }
@@ -206,10 +210,12 @@ package final class WriteAheadLog {
         frame.removeAll(keepingCapacity: frame.capacity <= Self.scratchBytesMax)
         frame.append(contentsOf: repeatElement(0, count: LogFrame.headerSize))
         frame.reserveCapacity(LogFrame.headerSize + entries.reduce(48) { $0 + $1.data.count + 22 })
+        // One frame holds both, so no crash can keep a commit index without the entries that it covers.
         if let hardState { LogRecord.hardState(hardState).encode(into: &frame) }
         for entry in entries { LogRecord.entry(entry).encode(into: &frame) }
         let payload = frame.count - LogFrame.headerSize
         if self.active.end + Self.room(forPayload: payload) > self.active.size { try self.roll(payload: payload) }
+        // This must follow the roll, since the checksum covers the segment's salt and the frame's offset.
         LogFrame.seal(&frame, salt: self.active.header.salt, offset: self.active.end)
         precondition(self.active.end + frame.count < self.active.size, "a frame and the end mark fit into the segment")
         try self.zeroAhead(ofFrame: frame.count)
@@ -217,6 +223,7 @@ package final class WriteAheadLog {
         let start = ContinuousClock.now
         try self.active.file.sync()
         let duration = ContinuousClock.now - start
+        // The position moves only now, so that an append that found the disk full is repeated at the same offset.
         self.active.end += frame.count
         self.scratch = frame
         self.waiting = nil
@@ -273,6 +280,7 @@ package final class WriteAheadLog {
     package func release(through index: LogIndex) throws(StorageError) {
         let count = self.sealed.prefix { $0.lastIndex <= index }.count
         guard count > 0 else { return }
+        // The oldest goes first, since recovery takes a gap between segments for damage.
         for segment in self.sealed.prefix(count) { try self.disk.remove(SegmentHeader.name(segment.sequence)) }
         self.sealed.removeFirst(count)
         try self.disk.sync()
@@ -284,6 +292,7 @@ package final class WriteAheadLog {
     /// the last one is kept, because a vote must not be forgotten.
     package func startOver(base: (index: LogIndex, term: Term), hardState: HardState?) throws(StorageError) {
         var hardState = hardState ?? self.waiting ?? self.hardState
+        // A snapshot holds only committed entries.
         hardState.commitIndex = max(hardState.commitIndex, base.index)
         self.checkInvariants(of: hardState, lastIndex: base.index)
         let header = SegmentHeader(
@@ -293,6 +302,7 @@ package final class WriteAheadLog {
             hardState: hardState,
             startsOver: true
         )
+        // The new segment is durable before the old ones go, so the term and the vote are on disk at all times.
         let next = try Self.makeSegment(self.disk, settings: self.settings, header: header, payload: 0)
         let void = self.sealed.map(\.sequence) + [self.active.header.sequence]
         self.sealed = []
@@ -315,6 +325,7 @@ package final class WriteAheadLog {
     private func roll(payload: Int) throws(StorageError) {
         // Recovery assumes that every segment but the last is complete.
         try self.active.file.sync()
+        // The header repeats the hard state, so that the vote survives the release of the segments before it.
         let header = SegmentHeader(
             sequence: self.active.header.sequence + 1,
             salt: self.settings.drawSalt(),

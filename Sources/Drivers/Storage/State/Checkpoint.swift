@@ -71,6 +71,7 @@ package final class Checkpoint {
     }
 
     private func store() throws(StorageError) {
+        // The state's pages must be durable before the meta pages that point to them are stored.
         guard fdatasync(try self.environment.descriptor()) == 0 else {
             throw StorageError(.inputOutput, "sync \(self.environment.path)", errno: errno)
         }
@@ -120,6 +121,7 @@ package final class Checkpoint {
         let file = try disk.open(StateFile.dataName)
         let path = "\(disk.path)/\(StateFile.dataName)"
         var damage: StorageError?
+        // Without a reboot, the kernel still has every write that was not synced, so nothing has to be rolled back.
         if trustsMemory, checkpoint.boot == Self.bootIdentifier() {
             damage = try Self.damage(in: file, path)
             if damage == nil { return }

@@ -8,6 +8,7 @@ extension Applier {
         let live = head.flatMap { $0.isTombstone ? nil : $0 }
         var previous: KeyValue?
         if let live, operation.ignoresValue {
+            // The old value becomes part of the new state, so here its damage must stop the command.
             previous = try self.space.load(live.modified)
         } else if let live, self.keepsChanges || operation.wantsPrevious {
             previous = try self.tellable(live, isAskedFor: operation.wantsPrevious)
@@ -21,6 +22,7 @@ extension Applier {
             value: operation.ignoresValue ? previous?.value ?? [] : operation.value,
             lease: operation.ignoresLease ? live?.lease ?? 0 : operation.lease
         )
+        // The chain also leads through a tombstone, so that a read of the past finds the key before its deletion.
         let record = RevisionRecord(previous: head?.modified, isTombstone: false, keyValue: value)
         try self.space.append(record, at: revision)
         let newHead = KeyHead(
@@ -36,6 +38,7 @@ extension Applier {
     }
 
     mutating func delete(_ operation: DeleteOperation) throws(MVCCError) -> OperationResult {
+        // The keys are collected first, since deleting them changes the index that is being visited.
         var found: [(key: [UInt8], head: KeyHead)] = []
         try self.space.visitHeads(in: operation.range) { key, head throws(MVCCError) in
             if !head.isTombstone { found.append((key.withUnsafeBufferPointer { Array($0) }, head)) }

@@ -78,6 +78,8 @@ package struct Applier<Space: KeyspaceWriter> {
             return .operation(try self.delete(operation))
         case .transaction(let transaction):
             let plan = try TransactionPlan(transaction, in: self.space)
+            // Other commands share the write transaction, so this one cannot be rolled back alone. Every step must be
+            // known to succeed before the first one runs.
             try self.check(plan)
             return .operation(try self.execute(plan))
         case .compact(let revision):
@@ -108,6 +110,8 @@ package struct Applier<Space: KeyspaceWriter> {
         case .authenticate(let stamp, let token):
             return self.authenticate(stamp, token: token)
         case .authorized(let stamp, let command):
+            // Permissions may have changed since the command was proposed. Checked in log order, they give the same
+            // verdict on all members.
             if let denial = self.denial(of: command, by: stamp) { return .authRefused(denial) }
             return try self.evaluate(command)
         }
@@ -120,6 +124,8 @@ package struct Applier<Space: KeyspaceWriter> {
         guard revision <= self.space.currentRevision else {
             throw MVCCError(.futureRevision, "revision \(revision) of \(self.space.currentRevision)")
         }
+        // Older revisions are unreadable from now on. That lets `Compaction` remove their records later, at a pace that
+        // may differ between members.
         try self.space.setCompactRevision(revision)
         return .compacted(revision)
     }
@@ -144,6 +150,7 @@ package struct Applier<Space: KeyspaceWriter> {
     }
 
     private mutating func finishTransaction() throws(MVCCError) {
+        // As in etcd, a command that changes no key takes no revision.
         guard self.currentCount > 0 else { return }
         precondition(
             !self.keepsChanges || self.current.count == self.currentCount,
@@ -197,6 +204,7 @@ package struct Applier<Space: KeyspaceWriter> {
     /// Evaluates a read within a transaction. It sees the transaction's changes so far.
     private mutating func range(_ query: RangeQuery) throws(MVCCError) -> RangeResult {
         var query = query
+        // The transaction's own changes lie above the current revision, so a read at that one would miss them.
         if query.revision <= 0 { query.revision = .max }
         do throws(MVCCError) {
             var result = try self.space.range(checked: query)

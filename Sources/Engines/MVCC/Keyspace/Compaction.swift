@@ -44,7 +44,9 @@ package struct Compaction: Hashable, Sendable {
             }
             return true
         }
+        // Removing comes after the visit, so that the records do not change under its cursor.
         for item in garbage { try Self.remove(item, from: space) }
+        // The next compaction starts at this target again, and so removes a deletion that was kept there.
         self.position = next ?? Revision(main: target)
         return next != nil
     }
@@ -55,6 +57,7 @@ package struct Compaction: Hashable, Sendable {
             try space.removeRecord(at: revision)
         case .tombstone(let revision, let key):
             try space.removeRecord(at: revision)
+            // If the key has been created again since, its head belongs to the newer record and must stay.
             if try space.head(of: key)?.modified == revision { try space.removeHead(of: key) }
         }
     }

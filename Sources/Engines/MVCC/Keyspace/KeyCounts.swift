@@ -47,6 +47,7 @@ package struct KeyCounts: Sendable {
         in space: some KeyspaceReader
     ) throws(MVCCError) {
         let difference = (head.isTombstone ? 0 : 1) - (old?.isTombstone == false ? 1 : 0) as Int32
+        // Replacing a live key changes no count. Even adding 0 would copy an array that other views share.
         guard difference != 0 || old == nil else { return }
         let block = self.block(of: key)
         self.live[block] += difference
@@ -59,6 +60,7 @@ package struct KeyCounts: Sendable {
     package mutating func didRemove(_ key: [UInt8]) {
         let block = self.block(of: key)
         self.heads[block] -= 1
+        // Without merging, keys that come and go would leave ever more blocks that are empty.
         guard block > 0, self.heads[block] + self.heads[block - 1] < Self.blockHeads / 2 else { return }
         self.heads[block - 1] += self.heads[block]
         self.live[block - 1] += self.live[block]

@@ -16,9 +16,11 @@ extension KeyspaceReader {
         var events: [ChangeEvent] = []
         var seen = 0
         var weight = 0
+        // A watch may start at a future revision, and must not be moved back before it.
         var next = max(start, self.currentRevision + 1)
         var last: Int64 = 0
         try self.visitRecords(from: Revision(main: start)) { revision, bytes throws(MVCCError) in
+            // A watcher resumes by revision, so it would miss the rest of one that was cut in the middle.
             if seen >= recordsMax || weight >= weightMax, revision.main != last {
                 next = revision.main
                 return false

@@ -16,6 +16,7 @@ extension KeyspaceReader {
             result.count = try self.count(query.range, at: revision)
             return result
         }
+        // With a sort order or a filter, the first keys need not be the ones to return, so the limit is applied later.
         let limit = query.limit > 0 && !mustSeeAll ? query.limit : .max
         var bytes = 0
         var isCut = false
@@ -24,12 +25,14 @@ extension KeyspaceReader {
             result.count += 1
             isCut = result.count > limit || bytes >= query.bytesMax
             if isCut { return false }
+            // The head has everything but the value, though only for the key's newest record.
             let isEnough = query.keysOnly && record == head.modified && query.sortTarget != .value
             let value = isEnough ? Self.makeKeyValue(key, head) : try self.load(record)
             bytes += value.value.count
             if query.admits(value) { result.values.append(value) }
             return true
         }
+        // etcd's count is that of the whole range, whatever the limit.
         if isCut, query.countsAll { result.count = try self.count(query.range, at: revision) }
         if order != .none { Self.sort(&result.values, by: query.sortTarget, order) }
         if query.limit > 0 {
@@ -96,6 +99,7 @@ extension KeyspaceReader {
         guard revision <= self.currentRevision else {
             throw MVCCError(.futureRevision, "revision \(revision) of \(self.currentRevision)")
         }
+        // The compact revision itself stays readable: compaction keeps the value that each key had then.
         guard revision >= self.compactRevision else {
             throw MVCCError(.compacted, "revision \(revision), compacted at \(self.compactRevision)")
         }

@@ -69,6 +69,7 @@ package struct LeaseMachine: Sendable {
 
     /// Renews a lease; nil if it is not started or has expired.
     package mutating func renew(_ id: Int64, now: Duration) -> Renewal? {
+        // The revocation of an expired lease may be in the log already, so a renewal would be a false promise.
         guard let lease = self.running[id], !lease.isLapsed, lease.deadline > now else { return nil }
         self.start(id, timeToLive: lease.timeToLive, now: now)
         // The checkpoint stays until all members know of the renewal; see `didEnd`.
@@ -100,6 +101,7 @@ package struct LeaseMachine: Sendable {
         var lapsed: [Int64] = []
         while lapsed.count < limit, let alarm = self.alarms.min, alarm.deadline <= now {
             self.alarms.removeMin()
+            // A renewal leaves the former timer in the heap. Only the one with the current deadline counts.
             guard let lease = self.running[alarm.id], lease.deadline == alarm.deadline, !lease.isNamed else {
                 continue
             }

@@ -37,6 +37,7 @@ extension ApplyThread {
             self.note(result)
             self.noteAuth(result, outcome.auth)
         }
+        // A leader's first entry follows all that its predecessors committed, so only now does it know every lease.
         if let leadsSince = outcome.leadsSince, leadsSince == self.context.status.now.term {
             self.startLeaseClocks()
             self.clocksTerm = leadsSince
@@ -49,6 +50,7 @@ extension ApplyThread {
         for committed in waiting.prefix(outcome.count) {
             committed.membershipRequest?.answer.respond(.success(self.context.memberTable.members))
         }
+        // This comes last, so that the request that has removed this member still gets its answer.
         if self.context.memberTable.isRemoved(self.context.id) { throw StoreError(.stopped, EtcdText.memberRemoved) }
         return outcome.count
     }
@@ -73,6 +75,7 @@ extension ApplyThread {
         for committed in waiting {
             self.entryUnderWay = outcome.count
             outcome.count += 1
+            // Commands are not idempotent, so one that the state already has must not be applied again.
             guard committed.entry.index > self.applied.index else { continue }
             // The state's own number comes from the disk, which may have lost a write, so this is no precondition.
             guard committed.entry.index == change.numbers.applied.index.next else {
@@ -90,6 +93,7 @@ extension ApplyThread {
             case .leadership:
                 outcome.leadsSince = committed.entry.term
             }
+            // The index is committed together with the changes, so after a crash the replay starts at the right entry.
             change.setApplied(index: committed.entry.index, term: committed.entry.term)
             self.applied = (committed.entry.index, committed.entry.term)
             if case .authChanged? = outcome.results.last?.result { break }
@@ -164,6 +168,7 @@ extension ApplyThread {
     private func isFull() -> Bool {
         do {
             guard try self.context.state.size() >= self.context.quotaBytes else { return false }
+            // The file also has free pages, which do not count against the quota.
             return try self.context.state.sizeInUse() >= self.context.quotaBytes
         } catch {
             return true

@@ -12,6 +12,7 @@ extension ApplyThread {
         var failure = StoreError(storage: error)
         do {
             if failure.isFullDisk {
+                // `commit` has already changed the leases and `applied`, but its transaction was dropped.
                 try self.reload()
                 self.isStalled = true
                 // The entries are in the log and will be applied later, but their clients cannot wait that long.
@@ -47,6 +48,7 @@ extension ApplyThread {
         guard try self.context.state.view().membership()?.all ?? [self.context.id] == [self.context.id] else {
             return nil
         }
+        // The entries before it were dropped with the failed transaction, so they get one of their own.
         guard place == 0 else { return try self.apply(waiting.prefix(place)) ?? 0 }
         guard let refused = waiting.first else { return nil }
         let change = try self.context.state.change()

@@ -10,6 +10,7 @@ extension ApplyThread {
         do {
             let change = try self.context.state.change()
             let isUnfinished = try sweep.step(in: change, records: Self.sweepMax)
+            // The position is committed together with the removals, so that a restart resumes the sweep.
             change.setSweptRevision(sweep.position.main)
             try self.context.checkRoom()
             try change.commit()

@@ -127,6 +127,7 @@ final class ApplyThread {
         do throws(StoreError) {
             _ = try self.step([.apply(committed)])
         } catch {
+            // Only the apply thread ends the member, so it is woken below to find this.
             self.failure = error
         }
         let hasMore = self.mustLook || self.sweep != nil || self.isStalled
@@ -168,6 +169,8 @@ final class ApplyThread {
         let waiting = self.backlog.isEmpty ? items : self.backlog + items
         self.backlog = []
         for item in waiting {
+            // Nothing may overtake entries that wait for disk space: later entries build on them, and reads must see
+            // them.
             if item.hasPlace, !self.backlog.isEmpty {
                 self.backlog.append(item)
             } else {
@@ -219,6 +222,7 @@ final class ApplyThread {
     private func handle(_ item: Item) throws(StoreError) -> Bool {
         switch item {
         case .apply(let committed):
+            // Writes to a deleted file succeed, but are gone at the next start.
             if self.context.state.isRemoved { throw StoreError.deleted(file: self.context.state.path) }
             var rest = committed[...]
             while !rest.isEmpty {
@@ -238,6 +242,8 @@ final class ApplyThread {
             try self.install(path, through: last, done)
         case .checkpointed(let failure):
             guard let failure else {
+                // Only now may the log drop its entries: a power cut takes the state back to its last durable
+                // checkpoint.
                 self.context.log.put(.release(self.checkpoints.didPersist()))
                 break
             }

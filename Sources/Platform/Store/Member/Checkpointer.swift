@@ -99,6 +99,7 @@ final class Checkpointer {
             index >= self.released ?? .zero,
             "checkpoint \(index) is behind the part of the log that is released"
         )
+        // This lets LMDB reuse the pages of the former checkpoint, which is safe only now that a newer one is durable.
         self.current = pending.checkpoint
         self.released = index
         return index

@@ -7,6 +7,7 @@ extension LogThread {
     func work() throws {
         while true {
             var ready: Ready
+            // Raft hands out the messages and committed entries of a `Ready` only once, so the same one is retried.
             if let unwritten = self.unwritten {
                 guard self.context.clock.now() >= unwritten.retryAt else { return }
                 ready = unwritten.ready
@@ -16,6 +17,8 @@ extension LogThread {
                 // Update the status before entries are handed out, so that the apply thread knows their term.
                 let formerLeader = self.context.status.update(self.node)
                 self.logChange(ofLeader: formerLeader)
+                // Sending before the write lets the followers' disks work in parallel with this one
+                // (dissertation §10.2.1).
                 self.context.peers.send(ready.earlyMessages)
                 // Committed commands are on disk already, so their clients need not wait for the sync of later ones.
                 if ready.snapshot == nil, ready.committed.allSatisfy({ $0.kind == .command }) {
@@ -23,6 +26,8 @@ extension LogThread {
                 }
             }
             guard try self.write(ready) else { return }
+            // A vote or an acknowledgement is a promise that must survive a crash, so it follows the write (Raft figure
+            // 2).
             self.context.peers.send(ready.messages)
             try self.handOut(ready.committed)
             self.reads.confirm(ready.reads)
@@ -107,6 +112,8 @@ extension LogThread {
                 committed.append(Committed(entry: entry, membershipRequest: request))
             case .leadership:
                 committed.append(Committed(entry: entry))
+                // A proposal of an earlier term that has not been committed by now never will be. So proposing it again
+                // cannot apply it twice.
                 lost += self.waiting.takeLost(before: entry.term)
             }
         }
@@ -135,6 +142,7 @@ extension LogThread {
         let applied = self.context.status.now.appliedIndex
         let later = ready.filter { $0.index > applied }
         for read in ready where read.index <= applied { read.answer.respond(.success(())) }
+        // The apply thread's queue puts these reads behind the entries that they must see.
         if !later.isEmpty, !self.context.outbox.put(.answer(later.map(\.answer))) {
             let failure = self.context.status.now.failure ?? StoreError(.stopped, EtcdText.stopped)
             for read in later { read.answer.respond(.failure(failure)) }

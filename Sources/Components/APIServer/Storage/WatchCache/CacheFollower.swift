@@ -47,6 +47,7 @@ struct CacheFollower: Sendable {
         reset: ([[UInt8]: Part]) -> Void,
         change: ([UInt8], Part?) -> Void
     ) async throws {
+        // Listing only after the window has begun lets the changes since the list come from it, not from the store.
         _ = try await self.watchCache.currentRevision()
         let range = self.objects.codec.keys.range(namespace: nil)
         var fresh: [[UInt8]: Part] = [:]

@@ -109,6 +109,7 @@ struct EventWindow {
     /// Drops the changes of the oldest revision. Returns false if there is none up to `limit`.
     private mutating func dropOldestRevision(through limit: Int64) -> Bool {
         guard let oldest = self.events.first?.revision, oldest <= limit else { return false }
+        // A cursor is a revision, so the window must hold all changes of one or none of them.
         while self.events.first?.revision == oldest { self.count(self.events.removeFirst(), times: -1) }
         self.floor = oldest
         precondition(

@@ -70,6 +70,7 @@ final class WatchCache: Sendable {
                 if Task.isCancelled || self.isOver { break }
                 logger.failed(to: "watch the store", self.name, cause: error, logAfter: .zero, holdsUpLoop: true)
             }
+            // After `end()` the window stays, so that watchers can still deliver the changes in it.
             if self.isOver { return }
             self.reset()
             do { try await clock.sleep(for: Self.pauseAfterFailure) } catch { break }
@@ -84,6 +85,7 @@ final class WatchCache: Sendable {
     private func follow(clock: any WallClock, didOpen: () -> Void) async throws {
         let range = self.codec.keys.range(namespace: nil)
         let revision = try await self.store.currentRevision()
+        // Naming the revision leaves no gap, whatever is written between the two calls.
         let watch = try await self.store.watch(start: range.start, end: range.end, from: revision + 1)
         let waiters = self.changeWindow { state in
             state.window = EventWindow(startingAt: revision)
@@ -93,6 +95,7 @@ final class WatchCache: Sendable {
         defer { watch.cancel() }
         didOpen()
         for waiter in waiters { waiter.resume(returning: nil) }
+        // If `end()` came before the watch was stored, it has found none to cancel.
         if self.isOver { return }
         var batches = watch.makeAsyncIterator()
         while let batch = try await batches.nextAfterRest() {
@@ -118,6 +121,7 @@ final class WatchCache: Sendable {
     private func fanOut(_ batch: StoreWatchBatch) -> Int {
         let events = batch.events.map { WatchCacheEvent($0, codec: self.codec) }
         let attributes = self.state.withLock { $0.waiters.attributes }
+        // Finding an event's interests may decode its object, so it is done outside of the lock.
         var concerned: Set<WatchInterest>? = []
         for event in events {
             guard let interests = event.interests(in: attributes) else {
@@ -127,6 +131,7 @@ final class WatchCache: Sendable {
             concerned?.formUnion(interests)
         }
         let (waiters, passed) = self.changeWindow { state in
+            // This is the revision before the batch, since woken watchers skip to it and must still read the batch.
             let passed = state.window?.revision
             // One busy resource leaves room for the others.
             let freeBytes = min(self.budget.freeBytes, self.budget.bytesMax / 2 - (state.window?.bytes ?? 0))
@@ -284,6 +289,8 @@ final class WatchCache: Sendable {
         return await withTaskCancellationHandler {
             await withCheckedContinuation { continuation in
                 let mustWait = self.state.withLock { state in
+                    // Checking and registering under one lock leaves no moment in which a change or a cancellation is
+                    // missed.
                     guard !Task.isCancelled, condition(state) else { return false }
                     state.waiters.add(continuation, id: id, interest: interest)
                     return true
