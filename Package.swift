@@ -1,7 +1,7 @@
 // swift-tools-version: 6.2
 import PackageDescription
 
-// Every Swift target is built under the same rules. The layers are those of the module map in CONTRIBUTING.md:
+// Every Swift target is built under the same rules. The layers are those of the module map in Sources/README.md:
 // an import only ever points to a lower layer, which Tests/TidyTests holds.
 let strict: [SwiftSetting] = [
     .swiftLanguageMode(.v6),

@@ -85,7 +85,7 @@ struct GuideTests {
         let paths =
             ["README.md"] + ["CONTRIBUTING", "NEW-RELEASE", "SECURITY"].map { ".github/\($0).md" }
             + pages.map { "\(Self.guide)/\($0).md" }
-            + modules.filter { $0.hasSuffix("/README.md") }.map { "Sources/\($0)" }
+            + modules.filter { $0.hasSuffix("README.md") }.map { "Sources/\($0)" }
         for path in paths {
             let folder = Repository.root.appending(path: path).deletingLastPathComponent()
             for link in ((try? Self.text(path)) ?? "").matches(of: /\]\(([^)#:]+\.md)[)#]/) {

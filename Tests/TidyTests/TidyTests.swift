@@ -26,7 +26,8 @@ struct TidyTests {
         func entries(of folder: String) throws -> Set<String> {
             Set(try FileManager.default.contentsOfDirectory(atPath: Repository.path(folder)))
         }
-        #expect(try entries(of: "Sources") == Set(ModuleMap.folders + ["Examples", "Guide.docc", "Packaging"]))
+        let others = ["Examples", "Guide.docc", "Packaging", "README.md"]
+        #expect(try entries(of: "Sources") == Set(ModuleMap.folders + others))
         for (folder, targets) in zip(ModuleMap.folders, ModuleMap.layers) {
             // The messages lie in Generated/.
             #expect(try entries(of: "Sources/\(folder)") == Set(targets).subtracting(["CMessages", "CRPCMessages"]))
