@@ -10,7 +10,7 @@ RUN_PACKAGES := crun runc containernetworking-plugins nftables iptables iproute2
 # After Debian 12, time zones such as US/Eastern and CET have a package of their own.
 RUN_PACKAGES += $(if $(filter-out 12.%,$(file < /etc/debian_version)),tzdata-legacy)
 PACKAGES := libnghttp2-dev libprotobuf-c-dev protobuf-c-compiler protobuf-compiler libprotobuf-dev liblmdb-dev libarchive-dev libcrypt-dev zlib1g-dev \
-    libzstd-dev libyaml-dev libsystemd-dev libtomlplusplus-dev libjemalloc2 esbuild pkg-config python3 busybox-static $(RUN_PACKAGES)
+    libzstd-dev libyaml-dev libsystemd-dev libtomlplusplus-dev libjemalloc2 pkg-config python3 busybox-static $(RUN_PACKAGES)
 PEERS := age conntrack etcd-client etcd-server containerd skopeo docker-registry curl jq procps python3-websockets python3-dnspython wrk wireguard-go wireguard-tools apparmor \
     openssl python3-venv shellcheck lua-check dbus-daemon tinyproxy-bin chromium-headless-shell chromium-driver python3-selenium fonts-inter e2fsprogs \
     binutils patchelf zstd xz-utils strace python3-h2
@@ -118,25 +118,32 @@ endef
 # A browser loads the dashboard's modules much sooner as one file. Debian 12's esbuild cannot read nested CSS.
 WEB := Sources/Components/Dashboard/Web
 .build/web/main.js: $(shell find $(WEB)) | deps
+	$(call install,esbuild)
 	@esbuild $(WEB)/main.js --bundle --format=esm --minify-whitespace --log-level=warning --outfile=$@
 	@sed 's|@import "\(.*\)";|$(WEB)/styles/\1|' $(WEB)/styles/main.css | xargs cat > $(@D)/main.css
 
-# Debian 12's xterm.js does not run in a browser. With INSTALLED=1, the dashboard has no terminal or editor.
+# The libraries of the dashboard's terminal and editor are Debian 13's. Debian 12's xterm.js does not run in a browser.
 .build/web/libraries: | deps
 	[ -n "$$(apt-get indextargets)" ] || $(SUDO) apt-get update -q
 	tree=$$(Sources/Packaging/Distribution/debian.py trixie $(NATIVE) web libjs-codemirror libjs-xterm node-js-yaml); \
 	    mkdir -p $(@D) && ln -sfnr "$$tree" $@
 
+# A first look at Martlet does without both, and so does any build on another system than Debian.
+IS_FIRST_LOOK = $(if $(filter-out up example build,$(MAKECMDGOALS)),,yes)
+WEB_FILES = $(if $(wildcard .build/web/libraries)$(if $(IS_FIRST_LOOK)$(INSTALLED),,yes),.build/web/main.js .build/web/libraries)
+# A header that is written again with the same text would be compiled again.
+write_header = line="\#define $(2)"; grep -qsxF "$$line" .build/make/headers/$(1) || echo "$$line" > .build/make/headers/$(1)
+
 # What every build needs first: the launchers, the dependencies' versions, and the commit for `martlet version`.
-prepare: deps .build/web/main.js $(if $(INSTALLED),,.build/web/libraries)
+prepare: deps $(WEB_FILES)
 	@command -v swiftc > /dev/null || { echo 'Install Swift $(SWIFT_VERSION), and put it on the PATH or into /opt/swift.' >&2; exit 2; }
 	@mkdir -p '$(LAUNCHERS)' .build/make/headers && ln -sfn '$(TOOLCHAIN)/lib' .build/make/toolchain/lib
 	@for name in swiftc clang; do printf '#!/bin/sh\nexec "%s" %s "$$@"\n' '$(CURDIR)/Sources/Packaging/Compilers/launcher.py' $$name | \
 	    install /dev/stdin '$(LAUNCHERS)'/$$name; done
 	@MARTLET_CACHE='$(MARTLET_CACHE)' Sources/Packaging/Compilers/cache.py
 	@Sources/Packaging/resolve.py
-	@line="#define MARTLET_COMMIT \"$$(git describe --always --dirty --abbrev=12 --exclude '*' 2>/dev/null || echo unknown)\""; \
-	    grep -qsxF "$$line" .build/make/headers/martlet_build.h || echo "$$line" > .build/make/headers/martlet_build.h
+	@$(call write_header,martlet_build.h,MARTLET_COMMIT \"$$(git describe --always --dirty --abbrev=12 --exclude '*' 2>/dev/null || echo unknown)\")
+	@$(call write_header,martlet_web.h,MARTLET_WEB_IS_BUNDLED $(if $(WEB_FILES),1,0))
 
 # Made at each build, in a second, as the headers of a new libstdc++ may have old dates.
 .build/make/headers/%.pch: prepare
@@ -324,15 +331,19 @@ compare-release: ## List what the running cluster's API lacks of a Kubernetes re
 GENERATED ?= Generated
 PLUGIN ?= .build/make/debug/protoc-gen-martlet
 PROTOS = $(shell cd Protos && find . -name '*.proto' -not -path './martlet/*' -printf '%P\n' | LC_ALL=C sort)
+WEB_SOURCES = $(shell find $(WEB) -type f -not -name '.*' -not -name '*~' -printf '%P\n' | LC_ALL=C sort)
 
-generate: $(if $(filter Generated,$(GENERATED)),.build/make/headers/O0.pch) ## Make Generated/ from Protos/ again.
+generate: $(if $(filter Generated,$(GENERATED)),.build/make/headers/O0.pch) ## Make Generated/ again, from Protos/ and the names of the dashboard's files.
 	[ "$(GENERATED)" != Generated ] || $(SWIFT) build $(DEBUG_FLAGS) --product protoc-gen-martlet
-	rm -rf $(GENERATED) && mkdir -p $(GENERATED)/Descriptors $(GENERATED)/Messages $(GENERATED)/RPCMessages
+	rm -rf $(GENERATED) && mkdir -p $(GENERATED)/{Dashboard,Descriptors,Messages,RPCMessages}
 	protoc-c -IProtos -I/usr/include --c_out=$(GENERATED)/Descriptors \
 	    google/protobuf/descriptor.proto martlet/options.proto martlet/plugin.proto
 	protoc-c -IProtos -I/usr/include --c_out=$(GENERATED)/Messages $(filter kubernetes/%,$(PROTOS))
 	protoc-c -IProtos -I/usr/include --c_out=$(GENERATED)/RPCMessages $(filter-out kubernetes/%,$(PROTOS))
 	protoc -IProtos -I/usr/include --plugin=protoc-gen-martlet=$(PLUGIN) --martlet_out=$(GENERATED) $(PROTOS)
+	{ echo '// Made by `make generate`, for Sources/C/CEmbedded/dashboard.c.'; for file in $(WEB_SOURCES); do \
+	    printf '{"%s", (const unsigned char[]){\n#embed "../../$(WEB)/%s" suffix(, 0)\n}},\n' $$file $$file; done; \
+	} > $(GENERATED)/Dashboard/files.h
 
 SEED ?= 1
 SEEDS ?= $(if $(HOURS),100,1000)
@@ -444,6 +455,7 @@ up: deps ## Start a cluster on this machine, with a sample Deployment and Servic
 	@martlet=$(CURRENT_PROGRAM); mctl=$${martlet%/*}/mctl; $(AS_ROOT) $$martlet $(START); \
 	    echo "Try: kubectl get pods (or $$mctl get pods). make reset removes the cluster."; \
 	    echo "To see the cluster in your browser: $$mctl dashboard"; \
+	    $(if $(WEB_FILES),,echo "This build's dashboard has no terminal and no editor. On Debian, make test and make release add them.";) \
 	    [[ $$martlet = */release/* ]] || \
 	    echo "This is the quick, unoptimized build. For real use, run make install, or make package for other machines."
 

@@ -1,5 +1,6 @@
 import Core
 import Documents
+import Foundation
 import KubernetesAPI
 import KubernetesClient
 import Logging
@@ -152,6 +153,24 @@ struct DashboardHandlerTests {
                 refused.headers.first("set-cookie") == nil
                     && refused.text.contains(#""sign-in-error" content="Unauthorized""#)
             )
+        }
+    }
+
+    /// Some builds have the modules and styles as they are written, and others have them joined.
+    @Test func everyFileThatThePageLoadsIsServed() async throws {
+        try await Self.run { browser in
+            let reference = /(?:href=|src=|@import |url\(|^import |^import [^;]* from )["']([\w.\/-]+)["']/
+                .anchorsMatchLineEndings()
+            var waiting = ["/index.html"]
+            var seen = Set(waiting)
+            while let path = waiting.popLast() {
+                let file = try await browser.send("GET", path)
+                #expect(file.status == 200, "\(path)")
+                let folder = URL(filePath: path).deletingLastPathComponent()
+                let paths = file.text.matches(of: reference).map { folder.appending(path: $0.1).standardized.path }
+                waiting += paths.filter { seen.insert($0).inserted }
+            }
+            #expect(seen.isSuperset(of: ["/main.js", "/styles/main.css", "/styles/chevron.svg"]))
         }
     }
 

@@ -2,7 +2,7 @@ import Foundation
 import TestPaths
 import Testing
 
-/// Generated/ is what Protos/ and the generators give today.
+/// Generated/ is what Protos/, the dashboard's files and the generators give today.
 @Suite(.enabled(if: FileManager.default.fileExists(atPath: "/usr/bin/protoc-c"), "needs protoc-c: run make deps"))
 struct GeneratedCodeTests {
     @Test func swiftCodeIsFresh() throws {

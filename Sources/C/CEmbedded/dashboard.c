@@ -1,7 +1,13 @@
-// The dashboard's files, compiled into the program. The Makefile puts the bundles and the libraries into .build/web.
+// The dashboard's files, compiled into the program.
 #include "martlet_embedded.h"
 
 #include <string.h>
+
+// The Makefile writes this header, which says whether it has put the bundles and the libraries into .build/web.
+// Looking for those files here would not do, since no build notices a file that appears later.
+#if __has_include(<martlet_web.h>)
+#include <martlet_web.h>
+#endif
 
 // #embed is part of C23, and an extension of the C11 that the package uses.
 #pragma clang diagnostic ignored "-Wc23-extensions"
@@ -10,6 +16,9 @@ static const struct {
     const char *path;
     const unsigned char *text;
 } files[] = {
+#if !MARTLET_WEB_IS_BUNDLED
+#include "../../../Generated/Dashboard/files.h"
+#else
     {"icon.svg", (const unsigned char[]){
 #embed "../../Components/Dashboard/Web/icon.svg" suffix(, 0)
     }},
@@ -19,15 +28,12 @@ static const struct {
     {"styles/chevron.svg", (const unsigned char[]){
 #embed "../../Components/Dashboard/Web/styles/chevron.svg" suffix(, 0)
     }},
-#if __has_embed("../../../.build/web/main.js")
     {"main.js", (const unsigned char[]){
 #embed "../../../.build/web/main.js" suffix(, 0)
     }},
     {"styles/main.css", (const unsigned char[]){
 #embed "../../../.build/web/main.css" suffix(, 0)
     }},
-#endif
-#if __has_embed("../../../.build/web/libraries/packages.json")
     {"libraries/codemirror.css", (const unsigned char[]){
 #embed "../../../.build/web/libraries/usr/share/javascript/codemirror/lib/codemirror.css" suffix(, 0)
     }},

@@ -36,9 +36,6 @@ struct WebFiles: Sendable {
             guard !path.contains(".."), let bytes = try? Files.read("\(directory)/\(path)") else { throw .unknownPath }
             return String(decoding: bytes, as: UTF8.self)
         }
-        guard martlet_dashboard_file("main.js") != nil else {
-            throw StatusError(.notFound, "this program lacks the dashboard's pages; build it with make")
-        }
         guard let text = martlet_dashboard_file(path) else { throw .unknownPath }
         return String(cString: text)
     }

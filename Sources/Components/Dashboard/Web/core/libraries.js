@@ -13,7 +13,8 @@ export async function loadLibraries(...names) {
     try {
       await (name.endsWith('.css') ? loadStyles(href) : import(href));
     } catch {
-      throw new Error(`${name} cannot be loaded. Reload the page. If that does not help, the program lacks it.`);
+      throw new Error(`${name} cannot be loaded. Reload the page. If that does not help, this build of Martlet has no `
+        + 'terminal and no editor: "swift build" and the first "make up" leave them out, and "make release" adds them.');
     }
   }
 }
