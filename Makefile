@@ -27,6 +27,8 @@ find_toolchain = $(shell PATH='$(PATH)' swiftc -print-target-info | sed -n 's|.*
 TOOLCHAIN = $(eval TOOLCHAIN := $(find_toolchain))$(TOOLCHAIN)
 # The toolchain of releases. Run `make test-release` before changing it, since an optimizer can have faults of its own.
 SWIFT_VERSION := $(file < .swift-version)
+# It has no libraries for the other architecture, which Debian's build of this version compiles.
+CROSS_SWIFT_VERSION := 6.2.3
 # The package manager calls the compilers through Sources/Packaging/Compilers/launcher.py.
 LAUNCHERS := $(CURDIR)/.build/make/toolchain/bin
 COMPILERS = $(TOOLCHAIN)/bin
@@ -185,7 +187,7 @@ CROSS_TRIPLE := $(if $(filter arm64,$(FOREIGN)),aarch64,x86_64)-unknown-linux-gn
 release-cross: COMPILERS = $(CROSS)/bin
 release-cross: prepare ## Compile the optimized programs for the other architecture, with the Swift of Debian unstable.
 	$(call install,$(DIST_PACKAGES))
-	MARTLET_TOOLCHAIN='$(TOOLCHAIN)/bin' $(DISTRIBUTION)/toolchain.py $(FOREIGN)
+	MARTLET_TOOLCHAIN='$(TOOLCHAIN)/bin' $(DISTRIBUTION)/toolchain.py $(FOREIGN) $(CROSS_SWIFT_VERSION)
 	@$(PRECOMPILE) -O2 --target=$(CROSS_TRIPLE) --sysroot '$(CROSS)/sysroot' -o .build/make/headers/cross.pch
 	for product in $(PRODUCTS); do PKG_CONFIG_SYSROOT_DIR='$(CROSS)/sysroot' $(SWIFT) build $(OPTIMIZED_FLAGS) -Xcxx -fPIC $(call precompiled,cross) \
 	    --scratch-path '$(CROSS)' --triple $(CROSS_TRIPLE) --sdk '$(CROSS)/sysroot' --product $$product; done

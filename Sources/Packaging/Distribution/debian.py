@@ -3,6 +3,7 @@
 
 Usage: debian.py SUITE ARCHITECTURE NAME PACKAGE... prints the path of a tree with these packages alone.
 The mirror is the machine's own, or DEBIAN_MIRROR and DEBIAN_SECURITY_MIRROR.
+DEBIAN_UNSTABLE_MIRROR can name a snapshot for that suite alone.
 """
 import email
 import functools
@@ -49,7 +50,8 @@ class Suite:
         self.directory = BUILD / "debian" / f"{name}-{architecture}"
         for part in ["lists/partial", "debs", "empty"]:
             (self.directory / part).mkdir(parents=True, exist_ok=True)
-        self.archives = [f"{mirror('Debian', 'DEBIAN_MIRROR')} {name}"]
+        snapshot = os.environ.get("DEBIAN_UNSTABLE_MIRROR") if name == "unstable" else None
+        self.archives = [f"{snapshot or mirror('Debian', 'DEBIAN_MIRROR')} {name}"]
         if name != "unstable":
             self.archives.append(f"{mirror('Debian-Security', 'DEBIAN_SECURITY_MIRROR')} {name}-security")
         settings = {
@@ -59,6 +61,9 @@ class Suite:
             "APT::Architecture": architecture, "APT::Architectures": architecture, "APT::Install-Recommends": "false",
             "APT::Sandbox::User": "root", "APT::Get::List-Cleanup": "false", "Acquire::Languages": "none",
         }
+        if snapshot:
+            # Its signatures are still verified, but its index expired a week after it was taken.
+            settings["Acquire::Check-Valid-Until"] = "false"
         self.options = [f"--option={key}={value}" for key, value in settings.items()]
         self.update("deb")
 
@@ -71,6 +76,11 @@ class Suite:
         if not sources.exists() or sources.read_text() != text:
             sources.write_text(text)
         self.apt("update", "--error-on=any")
+
+    def upstream_version(self, package):
+        """The version on offer, without Debian's revision, which changes with each rebuild."""
+        fields = email.message_from_string(run("apt-cache", *self.options, "show", "--no-all-versions", package))
+        return fields["Version"].rpartition("-")[0]
 
     def closure(self, names):
         """The names of some packages and of all that they depend on."""

@@ -1,9 +1,9 @@
 #!/usr/bin/python3 -B
 """The compiler and the static libraries for an architecture, and the static link.
 
-Usage: toolchain.py ARCHITECTURE prepares .build/cross for compiling to an architecture other than the machine's.
+Usage: toolchain.py ARCHITECTURE SWIFT_VERSION prepares .build/cross for compiling to the other architecture.
 The project's Swift has libraries only for its own architecture, and they must be of the compiler's version. So both
-come from Debian unstable then.
+come from Debian unstable then, which must have that version.
 """
 import json
 import os
@@ -47,10 +47,20 @@ def older_spellings():
     return folder / "files.json"
 
 
-def prepare_cross(architecture):
-    unstable = suite("unstable", NATIVE)
+def suite_with_swift(architecture, version):
+    """Debian unstable, unless it has moved on to another Swift, whose optimizer nobody has tried on Martlet."""
+    unstable = suite("unstable", architecture)
+    offered = unstable.upstream_version("swiftlang")
+    if offered != version:
+        sys.exit(f"The cross build needs Swift {version}, but Debian unstable has {offered} for {architecture}. Set "
+                 "DEBIAN_UNSTABLE_MIRROR to a snapshot that has it, or move on as Sources/Packaging/README.md describes.")
+    return unstable
+
+
+def prepare_cross(architecture, version):
+    unstable, foreign = suite_with_swift(NATIVE, version), suite_with_swift(architecture, version)
     host = unstable.tree("swift", ["swiftlang", *unstable.closure(COMPILER_LIBRARIES)]).root
-    target = suite("unstable", architecture).tree("swift", ["swiftlang"]).root
+    target = foreign.tree("swift", ["swiftlang"]).root
     tools, libraries = host / "usr/libexec/swift", host / f"usr/lib/{PROCESSORS[NATIVE]}-linux-gnu"
     resources = target / "usr/libexec/swift/lib/swift_static"
     symlink(CROSS / "sysroot", sysroot(architecture).root)
@@ -174,4 +184,4 @@ class Linker:
 
 
 if __name__ == "__main__":
-    prepare_cross(sys.argv[1])
+    prepare_cross(*sys.argv[1:])
