@@ -683,7 +683,7 @@ let package = Package(
     cxxLanguageStandard: .cxx17
 )
 
-// libFuzzer brings a main function of its own, so that its program is there only for `make fuzz`.
+// libFuzzer brings a main function of its own, so that its program is there only for `make stress NAME=fuzz`.
 if Context.environment["MARTLET_FUZZ"] != nil {
     package.products.append(.executable(name: "martlet-fuzz", targets: ["martlet-fuzz"]))
     package.targets.append(

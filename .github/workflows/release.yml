@@ -15,8 +15,7 @@ jobs:
           persist-credentials: false
       - uses: ./.github/actions/make
         with:
-          targets: >-
-            test-release dist test-vm
+          targets: dist test-release check NAME=vm
             RELEASE_URL=${{ github.server_url }}/${{ github.repository }}/releases/download/${{ github.ref_name }}
       - uses: actions/upload-artifact@v4
         with:

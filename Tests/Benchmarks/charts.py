@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Draws the guide's charts from the data files of `make bench-api` and `make bench-node`.
+"""Draws the guide's charts from the data files of `make bench NAME=api` and `make bench NAME=node`.
 
 Usage: charts.py FILE.tsv..., which writes FILE.svg beside each.
 """

@@ -1,5 +1,5 @@
 #!/bin/bash
-# `make bench-cli`: mctl beside kubectl on one cluster, in namespaces of this machine, and what the dashboard costs.
+# `make bench NAME=cli`: mctl beside kubectl on one cluster, in namespaces of this machine, and what the dashboard costs.
 # Each time is the best of five runs, or of those that begin within half a minute.
 # Usage: cli.sh MARTLET KUBECTL
 set -uo pipefail

@@ -1,5 +1,5 @@
 #!/bin/bash
-# `make bench-cluster`: what a cluster of several nodes costs and how fast it heals, in namespaces of this machine.
+# `make bench NAME=cluster`: what a cluster of several nodes costs and how fast it heals, in namespaces of this machine.
 # Usage: cluster.sh MARTLET [NODES], where NODES workers join at once in the last row.
 set -uo pipefail
 export PATH=$PATH:/usr/sbin:/sbin ETCDCTL_API=3

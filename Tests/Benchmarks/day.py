@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""The rows of `make bench-node` about what a running cluster does all day.
+"""The rows of `make bench NAME=node` about what a running cluster does all day.
 
 Usage: day.py ROW KUBECONFIG IMAGE, in a PID namespace that has nothing but a cluster of one node. IMAGE has BusyBox.
 It prints a line with a measure and its value for each reading. kubectl must be on the PATH.

@@ -1,5 +1,5 @@
 #!/bin/bash
-# `make bench-develop`: what the clusters for development and tests cost. Each time is the median of three rounds.
+# `make bench NAME=develop`: what the clusters for development and tests cost. Each time is the median of three rounds.
 # Usage: develop.sh MARTLET, as root.
 #   KUBERNETES  a directory with the programs of Kubernetes to compare with. etcd may be on the PATH.
 #   ENVTEST     the program that was built from envtest.go, without which that row is left out

@@ -1,5 +1,5 @@
 #!/bin/bash
-# A part of `make bench-network`: the DNS server's rate, processor time and memory with 100,000 names of the cluster,
+# A part of `make bench NAME=network`: the DNS server's rate, processor time and memory with 100,000 names of the cluster,
 # beside dnsmasq with the same names and the program COREDNS, if that is set, in namespaces of this machine.
 # Usage: dns.sh MARTLET [SERVICES], where SERVICES of the names have a ClusterIP and the rest are endpoints' hostnames.
 set -uo pipefail

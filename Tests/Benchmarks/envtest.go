@@ -1,4 +1,4 @@
-// The envtest row of `make bench-develop`. It starts the programs in KUBEBUILDER_ASSETS, installs ten CRDs, and stops
+// The envtest row of `make bench NAME=develop`. It starts the programs in KUBEBUILDER_ASSETS, installs ten CRDs, and stops
 // them. It prints the milliseconds that this takes, and the KiB of anonymous memory that the programs had.
 package main
 

@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 """Prints the functions that a cluster runs while it starts, idles and runs a sample, in the order of their first call.
 
-The linker puts these side by side (`make hot-symbols`). The kernel maps code in runs of 64 KiB or more, so that
+The linker puts these side by side (`make bench NAME=hot-symbols`). The kernel maps code in runs of 64 KiB or more, so that
 scattered over the program they would keep nearly all of it in memory. Each function gets a breakpoint that is hit once.
 
 Usage, as root on x86-64: hot-symbols.py MARTLET
@@ -88,7 +88,7 @@ def main():
     finally:
         subprocess.run([program, "reset", "--force"] + flags, stdout=sys.stderr)
         shutil.rmtree(directory)
-    print("# Made by `make hot-symbols`. Names that are missing or stale cost memory, and nothing else.")
+    print("# Made by `make bench NAME=hot-symbols`. Names that are missing or stale cost memory, and nothing else.")
     print("\n".join(called))
 
 

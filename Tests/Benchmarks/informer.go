@@ -1,5 +1,5 @@
-// The client-go side of `make bench-client`, which does what Sources/Programs/informer-bench does. It asks for protobuf,
-// has no rate limit, and returns its garbage to the system before each later answer.
+// The client-go side of `make bench NAME=client`, which does what Sources/Programs/informer-bench does. It asks for
+// protobuf, has no rate limit, and returns its garbage to the system before each later answer.
 package main
 
 import (

@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""`make bench-client`: the CPU time and memory of an informer on the pods of a kube-apiserver, and of an idle operator."""
+"""`make bench NAME=client`: the CPU time and memory of an informer on a kube-apiserver's pods, and of an idle operator."""
 import argparse, base64, hashlib, json, os, shutil, statistics, subprocess, sys, tempfile, time, uuid
 from pathlib import Path
 

@@ -1,5 +1,5 @@
 #!/bin/bash
-# `make bench-network`: the service proxy, then policies, DNS, ingress and waking, in namespaces of this machine.
+# `make bench NAME=network`: the service proxy, then policies, DNS, ingress and waking, in namespaces of this machine.
 # Usage: network.sh MARTLET [PART...]. QUICK=1 for a short look; KUBE_PROXY=path puts kube-proxy's two modes beside ours.
 set -uo pipefail
 export PATH=$PATH:/usr/sbin:/sbin

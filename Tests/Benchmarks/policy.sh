@@ -1,5 +1,5 @@
 #!/bin/bash
-# A part of `make bench-network`: the time from a change of NetworkPolicies to its rules in the kernel, in a cluster of
+# A part of `make bench NAME=network`: the time from a change of NetworkPolicies to its rules in the kernel, in a cluster of
 # 5,000 pods, in namespaces of this machine. 100 of the pods run on the measured node, each of another workload.
 # Usage: policy.sh MARTLET [PODS [RUNNING]]
 set -uo pipefail

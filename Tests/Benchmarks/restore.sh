@@ -1,5 +1,5 @@
 #!/bin/bash
-# `make bench-restore`: the time from the start of a restore to an API that serves, and to a worker that acts on it.
+# `make bench NAME=restore`: the time from the start of a restore to an API that serves, and to a worker that acts on it.
 # Usage: restore.sh MARTLET [DIRECTORY], where DIRECTORY has the kube-apiserver to compare with. MEGABYTES sets the
 # size of the store, and ROUNDS the number of restores.
 set -uo pipefail

@@ -1,5 +1,5 @@
 #!/bin/bash
-# `make bench-scrape`: the CPU time that a scrape of a node with 100 pods costs, in namespaces of this machine.
+# `make bench NAME=scrape`: the CPU time that a scrape of a node with 100 pods costs, in namespaces of this machine.
 # Usage: scrape.sh MARTLET [DIRECTORY], where DIRECTORY has the kubelet and the kube-apiserver to compare with.
 set -uo pipefail
 export PATH=$PATH:/usr/sbin:/sbin

@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""`make bench-tls`: a node's idle memory, and the API server's CPU time for a new TLS connection and a webhook call.
+"""`make bench NAME=tls`: a node's idle memory, and the API server's CPU time for a TLS handshake and a webhook call.
 
 Usage: tls.py MARTLET... as root. The programs take turns, each on a new cluster in namespaces of its own.
 """

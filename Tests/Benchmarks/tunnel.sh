@@ -1,5 +1,5 @@
 #!/bin/bash
-# `make bench-tunnel`: exec and logs of a worker behind NAT, beside those of one that the API server reaches directly.
+# `make bench NAME=tunnel`: exec and logs of a worker behind NAT, beside those of one that the API server reaches directly.
 # Usage: tunnel.sh MARTLET
 # shellcheck disable=SC2016,SC2154 # A pod expands the quoted words, and hosts.sh sets `host`.
 set -uo pipefail

@@ -4,8 +4,8 @@ import Testing
 
 /// Compares verdicts and names with those of Go's `crypto/x509`.
 struct OracleTests {
-    /// `chains.jsonl.xz` is the output of `go run . chains 1 1000` in `Oracle`, with Go 1.26.3. `make compare-x509`
-    /// names a file with new cases instead.
+    /// `chains.jsonl.xz` is the output of `go run . chains 1 1000` in `Oracle`, with Go 1.26.3.
+    /// `make compare NAME=x509` names a file with new cases instead.
     @Test func verdictsAreThoseOfGo() throws {
         let process = Process()
         let output = Pipe()

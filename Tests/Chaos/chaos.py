@@ -96,7 +96,8 @@ def report(script, verdict, evidence, options):
 
     script = shrink(Script(script.shape, script.steps[:verdict["steps"]]), still_fails, options.shrink)
     (evidence / "replay").write_text(str(script))
-    heading = f"The journal and the logs are in {evidence}. `make chaos SCRIPT={evidence}/replay` plays this again:"
+    replay = f"`make stress NAME=chaos SCRIPT={evidence}/replay`"
+    heading = f"The journal and the logs are in {evidence}. {replay} plays this again:"
     return f"  {heading}\n{textwrap.indent(str(script), '    ')}"
 
 
@@ -125,7 +126,7 @@ def main():
     if options.show:
         return print(*(f"# {name}\n{script}" for name, script in sequences), sep="\n", end="")
     if os.getuid() != 0:
-        sys.exit("Machines need root: use sudo, or make chaos.")
+        sys.exit("Machines need root: use sudo, or make stress NAME=chaos.")
     with concurrent.futures.ThreadPoolExecutor(options.jobs) as pool:
         failures = list(pool.map(lambda sequence: has_passed(*sequence, options), sequences)).count(False)
     print(f"{failures} of {len(sequences)} sequences failed")

@@ -2,7 +2,7 @@ import Testing
 
 @testable import Benchmarks
 
-/// How `make pause` compares a cluster with its earlier state.
+/// How `make bench NAME=pause` compares a cluster with its earlier state.
 struct PauseTests {
     @Test func whatIsNotAsBeforeIsNamed() {
         let pod = ClusterView.Pod(uid: "u1")

@@ -3,7 +3,7 @@ import Testing
 
 @testable import Benchmarks
 
-/// The way from the rounds of `make bench-api` and `make bench-node` to their tables.
+/// The way from the rounds of `make bench NAME=api` and `make bench NAME=node` to their tables.
 struct ScoreboardTests {
     private func board(_ measure: String, _ values: [Contender: [Double]]) -> Scoreboard {
         var board = Scoreboard()

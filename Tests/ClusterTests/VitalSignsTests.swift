@@ -3,7 +3,7 @@ import Testing
 @testable import Benchmarks
 @testable import Supervision
 
-/// When `make soak` says that a cluster has not held.
+/// When `make bench NAME=soak` says that a cluster has not held.
 struct VitalSignsTests {
     private static let good: VitalSignsReport = {
         var report = VitalSignsReport()

@@ -5,7 +5,7 @@ import Testing
 
 /// Every sample that is kept, and many that are made of them, through the readers of foreign bytes.
 ///
-/// `make fuzz` looks for more, guided by what code they reach; what it finds is kept among the samples.
+/// `make stress NAME=fuzz` looks for more, guided by what code they reach; what it finds is kept among the samples.
 @Suite struct FuzzTests {
     /// How many are made of the samples of each reader; `FUZZ_RUNS` says otherwise. A failure names its bytes.
     private static let runs = ProcessInfo.processInfo.environment["FUZZ_RUNS"].flatMap { Int($0) } ?? 1_000

@@ -5,7 +5,7 @@
   library-docs.py reference FOLDER  writes a DocC archive for each library, and fails on a missing doc comment
 
 The samples of one file are the body of one function, in which `client` and `logger` are given. A sample that is an
-excerpt of an example or a test is compiled there, and the guide's Package.swift by `make test-library`.
+excerpt of an example or a test is compiled there, and the guide's Package.swift by `make check NAME=library`.
 """
 import json
 import re

@@ -1,4 +1,4 @@
-"""The parts of Tests/Chaos that do no I/O. A fault in them would let `make chaos` pass what it should report."""
+"""The parts of Tests/Chaos that do no I/O. A fault in them would let chaos.py pass what it should report."""
 import itertools
 import pathlib
 import re

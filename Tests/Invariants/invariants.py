@@ -82,7 +82,7 @@ def play(share, without, cgroup, evidence):
             sys.stderr.write(f"{title} passed after {time.monotonic() - start:.1f} s\n")
     except Exception as error:
         reason = error if isinstance(error, Violation) else traceback.format_exc()
-        replay = f"`make invariants MOVES={','.join(moves)}` plays this again."
+        replay = f"`make stress NAME=invariants MOVES={','.join(moves)}` plays this again."
         sys.stderr.write(f"{title} failed\n  {reason}\n  The journal and the logs are in {evidence}.\n  {replay}\n")
         save_logs(stage, evidence)
     return passed
@@ -95,7 +95,7 @@ def main():
     os.environ["PATH"] += ":/usr/sbin:/sbin"
     chosen = list(sequences(options.sequences))
     if os.getuid() != 0:
-        sys.exit("Machines need root: use sudo, or make invariants.")
+        sys.exit("Machines need root: use sudo, or make stress NAME=invariants.")
     if options.cluster is not None:
         share = chosen[options.cluster::options.jobs]
         evidence = options.evidence.resolve() / f"cluster-{options.cluster}"

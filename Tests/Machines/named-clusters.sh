@@ -1,6 +1,6 @@
 #!/bin/bash
 # Tries named clusters of root and of an ordinary user on a virtual Debian 13, which has systemd, cgroup v2, Docker and
-# Podman: `make test-vm-named`. Logs are left in .build/machines/named. With KEEP=1, the machine goes on running.
+# Podman: `make check NAME=vm-named`. Logs are left in .build/machines/named. With KEEP=1, the machine goes on running.
 # Usage: named-clusters.sh MARTLET, which is the program of a release
 # shellcheck disable=SC2317 # `check` calls the functions that it is given.
 set -euo pipefail

@@ -1,5 +1,5 @@
 #!/bin/bash
-# Tries a package on virtual Debian machines: `make test-vm`. Logs are left in .build/machines/test.
+# Tries a package on virtual Debian machines: `make check NAME=vm`. Logs are left in .build/machines/test.
 # Usage: run.sh PACKAGE.deb [node] [cluster] [firewalls]
 # shellcheck disable=SC2317 # `check` calls the functions that it is given.
 set -euo pipefail

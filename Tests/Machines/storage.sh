@@ -1,5 +1,5 @@
 #!/bin/bash
-# Cuts the power of a virtual machine whose database is on a volume of a CSI driver: `make test-vm-storage`.
+# Cuts the power of a virtual machine whose database is on a volume of a CSI driver: `make check NAME=vm-storage`.
 # Usage: storage.sh PROGRAM DIRECTORY [nfs] [longhorn]
 # PROGRAM is the static program of a release. DIRECTORY has the manifests of csi-driver-nfs and Longhorn as nfs.yaml and
 # longhorn.yaml, and an uncompressed images.tar with all their images and postgres:15, since the machines have no

@@ -1,5 +1,5 @@
 #!/bin/bash
-# Takes the files of a release through one scenario on each of several virtual machines: `make test-vm`.
+# Takes the files of a release through one scenario on each of several virtual machines: `make check NAME=vm`.
 # Logs are left in .build/machines/systems, or in MACHINES. With KEEP=1, the machine of a failed check goes on running.
 # Usage: systems.sh DIST [SYSTEM...]
 # shellcheck disable=SC2317 # `check` calls the functions that it is given.

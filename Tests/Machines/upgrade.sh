@@ -1,5 +1,5 @@
 #!/bin/bash
-# Tries `martlet upgrade apply --all-nodes` on two virtual machines whose nodes systemd runs: `make test-vm-upgrade`.
+# Tries `martlet upgrade apply --all-nodes` on two virtual machines whose nodes systemd runs: `make check NAME=vm-upgrade`.
 # Usage: upgrade.sh PROGRAM, which is the static program of a release. Logs are left in .build/machines/upgrade.
 # shellcheck disable=SC2016,SC2317 # A machine expands the quoted words, and `check` calls the functions.
 set -euo pipefail

@@ -1,5 +1,5 @@
 #!/bin/bash
-# `make test-cluster-run`: runs `martlet cluster run` many times, eight at a time, and kills every tenth at a random
+# `make check NAME=cluster-run`: runs `martlet cluster run` many times, eight at a time, and kills every tenth at a random
 # moment. Afterwards the machine's processes, mounts, links, rules, cgroups and files must be as before.
 # Usage: cluster-run.sh MARTLET [RUNS], as root.
 # shellcheck disable=SC2317 # xargs calls `one_run`.

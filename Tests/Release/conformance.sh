@@ -1,6 +1,6 @@
 #!/bin/bash
-# `make conformance`: runs Kubernetes' conformance suite on a new cluster of three nodes on this machine, prints the
-# counts, and removes the cluster. The nodes use the machine's network, from which they pull the suite's images.
+# `make check NAME=conformance`: runs Kubernetes' conformance suite on a new cluster of three nodes on this machine,
+# prints the counts, and removes the cluster. The nodes use the machine's network, from which they pull the suite's images.
 # It fails on any failed test that expected-failures.txt does not name.
 # Usage: conformance.sh MARTLET E2E, where ginkgo and kubectl of the same release are beside E2E or on the PATH.
 #   FOCUS   a regular expression that selects other tests than those of conformance

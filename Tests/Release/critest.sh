@@ -1,7 +1,7 @@
 #!/bin/bash
-# `make critest`: runs the validation suite of cri-tools against `martlet runtime`, prints the counts, and removes the
-# runtime's files. The runtime uses the machine's network, from which it pulls the suite's images. The suite needs the
-# host ports 12000 to 12003.
+# `make check NAME=critest`: runs the validation suite of cri-tools against `martlet runtime`, prints the counts, and
+# removes the runtime's files. The runtime uses the machine's network, from which it pulls the suite's images. The suite
+# needs the host ports 12000 to 12003.
 # Usage: critest.sh MARTLET CRITEST
 #   FOCUS   a regular expression that selects tests
 #   MIRROR  the URL of a registry that has the images

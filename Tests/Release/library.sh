@@ -1,5 +1,5 @@
 #!/bin/bash
-# `make test-library`: uses the libraries as another package does.
+# `make check NAME=library`: uses the libraries as another package does.
 #   library.sh build FOLDER
 #       Tags a copy of the work tree in FOLDER, and builds the guide's package, which depends on it by URL and version.
 #   library.sh run FOLDER MARTLET [KUBERNETES]

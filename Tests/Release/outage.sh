@@ -1,6 +1,7 @@
 #!/bin/bash
-# `make outage`: leaves two workers without their control plane. All along, a Service, the DNS and an Ingress must answer
-# on both, and a container that exits must be started again. When the control plane returns, the same pods must still run.
+# `make check NAME=outage`: leaves two workers without their control plane. All along, a Service, the DNS and an Ingress
+# must answer on both, and a container that exits must be started again. When the control plane returns, the same pods
+# must still run.
 # Usage: outage.sh MARTLET MINUTES
 set -uo pipefail
 export PATH=$PATH:/usr/sbin:/sbin

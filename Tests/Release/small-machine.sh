@@ -1,5 +1,5 @@
 #!/bin/bash
-# `make test-small-machine`: runs real CRDs, 20 Helm releases and 30 pods in the memory of a machine with 256 MB.
+# `make check NAME=small-machine`: runs real CRDs, 20 Helm releases and 30 pods in the memory of a machine with 256 MB.
 # Usage: small-machine.sh MARTLET CRD-DIRECTORY, as root, with helm, kubectl and clang on the PATH.
 #
 # CRD-DIRECTORY has the CRDs, at any depth, of cert-manager (deploy/crds in its repository), Argo CD (manifests/crds),

@@ -1,5 +1,5 @@
 #!/bin/bash
-# `make test-upgrade`: takes three control planes and a worker from a former build to this one and back, one node at a
+# `make check NAME=upgrade`: takes three control planes and a worker from a former build to this one and back, one node at a
 # time and under load. After each step, no object may be lost or changed, and no container restarted. All along, every
 # node must serve an Ingress, keep one closed that asks for a password, and keep the settings of a file and of flags.
 # Usage: upgrade.sh FORMER MARTLET. Each program has its shim beside it.

@@ -4,7 +4,7 @@ import VolumeCopies
 
 /// Plays every sequence of `VolumeWorld.Event`s up to a length, and holds each against the world's rules.
 struct ExhaustiveTests {
-    /// The number of nodes and the length of the sequences. `make simulate-volumes` sets larger ones.
+    /// The number of nodes and the length of the sequences. `make stress NAME=volumes` sets larger ones.
     private static let bounds = ProcessInfo.processInfo.environment["VOLUME_BOUNDS"] ?? "2,6"
 
     @Test func noSequenceServesOldRowsOrErasesTheNewest() throws {

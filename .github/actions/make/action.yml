@@ -2,7 +2,7 @@ name: Make
 description: Runs make in Debian 12 with the project's toolchain, and keeps the logs of tests that fail.
 inputs:
   targets:
-    description: The targets to make, in this order.
+    description: The targets to make, in this order, and their variables.
     required: true
 runs:
   using: composite

@@ -1,7 +1,7 @@
 import Glibc
 import KubernetesClient
 
-// The Swift side of `make bench-client`: an informer on all pods, which prints their number once it has synced and
+// The Swift side of `make bench NAME=client`: an informer on all pods, which prints their number once it has synced and
 // again for each line of its input. It uses only what the library offers to everybody.
 let informers = SharedInformers(client: try KubernetesClient())
 let pods = try informers.informer(CoreV1.Pod.self)

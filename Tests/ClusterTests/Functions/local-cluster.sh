@@ -1,5 +1,5 @@
 # shellcheck shell=bash
-# Shell functions for clusters of `martlet up --nodes`, in tests and in `make bench-cluster`.
+# Shell functions for clusters of `martlet up --nodes`, in tests and in `make bench NAME=cluster`.
 # They need $M (martlet), $D (a directory), $F (the flags for a cluster in it), $KUBECONFIG and `until_true`.
 # shellcheck source=images.sh
 . "${BASH_SOURCE[0]%/*}/images.sh"

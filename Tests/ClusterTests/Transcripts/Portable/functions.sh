@@ -35,7 +35,7 @@ files() { find /usr/local /var/lib /var/log /run /opt/cni /etc/cni /etc/crictl.y
 # as_ada COMMAND: runs a command as an ordinary user.
 as_ada() { (cd $D/home && setpriv --reuid 4321 --regid 4321 --clear-groups env -i HOME=$D/home PATH=/usr/bin "$@"); }
 
-# deploy_scenario: runs the workload of `make test-vm`, whose server answers hello.
+# deploy_scenario: runs the workload of `make check NAME=vm`, whose server answers hello.
 deploy_scenario() {
     quietly kubectl apply --validate=false -f $ROOT/Tests/Machines/scenario.yaml && await pod/server ready &&
         await pod/client ready && kubectl exec server -- sh -c 'echo hello > /data/index.html'
