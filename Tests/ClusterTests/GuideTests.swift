@@ -83,7 +83,7 @@ struct GuideTests {
         let pages = try Self.pages()
         let modules = try FileManager.default.subpathsOfDirectory(atPath: Repository.path("Sources"))
         let paths =
-            ["README.md"] + ["CONTRIBUTING", "NEW-RELEASE", "SECURITY"].map { ".github/\($0).md" }
+            ["README.md", "Tests/README.md"] + ["CONTRIBUTING", "NEW-RELEASE", "SECURITY"].map { ".github/\($0).md" }
             + pages.map { "\(Self.guide)/\($0).md" }
             + modules.filter { $0.hasSuffix("README.md") }.map { "Sources/\($0)" }
         for path in paths {
@@ -95,5 +95,6 @@ struct GuideTests {
         let index = try Self.text("\(Self.guide)/Martlet.md")
         #expect(pages.filter { !index.contains("(\($0).md)") } == ["Martlet"])
         #expect(try Self.text("README.md").components(separatedBy: "\n").count <= 150)
+        #expect(try Self.text(".github/CONTRIBUTING.md").split(whereSeparator: \.isWhitespace).count <= 600)
     }
 }
