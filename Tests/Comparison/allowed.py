@@ -1,4 +1,5 @@
 """The allowed differences of `differences.toml`, for the comparisons and for the guide."""
+import collections
 import pathlib
 import re
 import textwrap
@@ -15,16 +16,33 @@ from `Tests/Comparison/differences.toml`, and a test fails on any other differen
 """
 
 
+class Noted(str):
+    """An answer with a note on how it was given. The note is not compared, but a difference may require it."""
+
+    def __new__(cls, answer, note):
+        noted = super().__new__(cls, answer)
+        noted.note = note
+        return noted
+
+
+def items_in(part, answer):
+    """Counts the items of the lists that the expression `part` finds."""
+    return collections.Counter(item for found in re.findall(part, answer) for item in found.split(", ") if item)
+
+
 def reason_for(subject, question, original, martlet):
     """Returns the reason why a difference is allowed, or None."""
-    seen = {"question": question, "original": original, "martlet": martlet}
+    seen = {"question": question, "original": original, "martlet": martlet, "note": getattr(martlet, "note", "")}
     for difference in SUBJECTS[subject].get("differences", []):
         patterns = {key: difference[key] for key in seen if key in difference}
         if not patterns or not all(re.search(pattern, seen[key]) for key, pattern in patterns.items()):
             continue
         part = difference.get("only_in")
-        if part is None or re.sub(part, "", original) == re.sub(part, "", martlet):
-            return difference["reason"]
+        if part and re.sub(part, "", original) != re.sub(part, "", martlet):
+            continue
+        if difference.get("is_subset") and not items_in(part, martlet) <= items_in(part, original):
+            continue
+        return difference["reason"]
     return None
 
 

@@ -14,6 +14,7 @@ import dns.rdatatype
 import dns.reversename
 import dns.rrset
 
+from allowed import Noted
 from side import Subject, wait_for
 
 UPSTREAM_PORT, STUB_PORT, COREDNS_PORT, MARTLET_PORT = 5301, 5302, 5353, 10053
@@ -257,20 +258,24 @@ class Names(Subject):
         self.run(f"{{ '{self.programs}/coredns' -conf $D/Corefile > $D/coredns.log 2>&1 & }}")
 
     def ask(self, name, kind, transport="TCP"):
-        send = dns.query.tcp if transport == "TCP" else dns.query.udp
-        return send(query(name, kind, transport), "192.0.2.1", timeout=20, port=self.port)
-
-    def is_full(self, name, kind, transport):
-        """True if the answer by UDP has no room for another address record."""
+        """Returns the response, and whether it came by UDP and has no room for another address record."""
+        request = query(name, kind, transport)
+        if transport == "TCP":
+            return dns.query.tcp(request, "192.0.2.1", timeout=20, port=self.port), False
+        # dns.query.udp of dnspython 2.3 does not tell the size of a response.
         with socket.socket(type=socket.SOCK_DGRAM) as link:
             link.settimeout(20)
-            link.sendto(query(name, kind, transport).to_wire(), ("192.0.2.1", self.port))
-            size = len(link.recv(65535))
-        return size + ADDRESS_RECORD_BYTES_MAX > (512 if transport == "UDP" else transport)
+            link.connect(("192.0.2.1", self.port))
+            link.send(request.to_wire())
+            wire = link.recv(65535)
+        response = dns.message.from_wire(wire)
+        if not request.is_response(response):
+            raise dns.query.BadResponse
+        return response, len(wire) + ADDRESS_RECORD_BYTES_MAX > (512 if transport == "UDP" else transport)
 
     def knows(self, name):
         with contextlib.suppress(OSError, dns.exception.Timeout):
-            return bool(self.ask(name, "A").answer)
+            return bool(self.ask(name, "A")[0].answer)
 
     def create(self, namespace, objects):
         self.require("POST", "/api/v1/namespaces", {"metadata": {"name": namespace}})
@@ -292,17 +297,13 @@ class Names(Subject):
         found = {}
         for question in questions:
             name, kind, transport = question["name"], question["type"], question["transport"]
-            response = self.ask(name, kind, transport)
+            response, is_full = self.ask(name, kind, transport)
             title = f"{name} {kind} by {transport}"
-            found[title] = outline(response)
-            # Only then may Martlet have fewer additional records, which differences.toml checks by this mark.
-            may_be_cut = kind == "SRV" and transport != "TCP" and not response.flags & dns.flags.TC
-            if self.is_martlet and may_be_cut and self.is_full(name, kind, transport):
-                found[title] += " full"
+            found[title] = Noted(outline(response), "full" if is_full else "")
             if response.answer and not response.flags & dns.flags.TC:
                 found[f"{title}: TTLs"] = lifetimes(response)
             if kind == "A" and len(response.answer) == 1 and 2 <= len(response.answer[0]) <= 3:
-                firsts = {self.ask(name, kind, "UDP").answer[0][0] for _ in range(60)}
+                firsts = {self.ask(name, kind, "UDP")[0].answer[0][0] for _ in range(60)}
                 found[f"{name} first addresses"] = str(len(firsts))
         return found
 
