@@ -57,7 +57,7 @@ func library(_ layer: Layer, _ name: String, _ dependencies: [Target.Dependency]
     let size = SwiftSetting.unsafeFlags(["-Osize"], .when(configuration: .release))
     let settings = strict + (layer == .assembly || optimizedForSize.contains(name) ? [size] : [])
     let path = "Sources/\(layer.rawValue)/\(name)"
-    let excluded = readme(name) + embedded[name, default: []]
+    let excluded = ["README.md"] + embedded[name, default: []]
     // SwiftPM recompiles a target only when one of its direct dependencies has changed.
     let isOnNode = nodeTargets.contains(name) || ["MartletCommands", "Benchmarks"].contains(name)
     let below = isOnNode ? Array(nodeTargets.prefix { $0 != name }) : []
@@ -114,18 +114,6 @@ func tests(_ name: String, _ dependencies: [Target.Dependency], exclude: [String
         linkerSettings: [linker]
     )
 }
-
-/// A target's own README.md, where it has one, is not a source file.
-func readme(_ target: String) -> [String] {
-    documented.contains(target) || nodeTargets.contains(target) ? ["README.md"] : []
-}
-let documented: Set<String> = [
-    "Core", "Documents", "Settings", "APIRules", "DNS",
-    "Balancer", "LocalVolumes", "Ingress",
-    "APIServer", "CEL", "CloudProvider", "Controllers", "Kubelet", "KubernetesAPI", "Runtime", "Shim",
-    "ControllerRuntime", "Scheduler", "Store", "Transport",
-    "Proxy", "Dashboard", "NodeTunnel", "HelmCharts", "VolumeCopies",
-]
 
 let package = Package(
     name: "martlet",

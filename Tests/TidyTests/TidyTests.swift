@@ -34,6 +34,13 @@ struct TidyTests {
         }
     }
 
+    @Test func eachLibraryHasAReadme() {
+        let readmes = zip(ModuleMap.folders, ModuleMap.layers).dropFirst().dropLast().flatMap { folder, targets in
+            targets.map { "Sources/\(folder)/\($0)/README.md" }
+        }
+        #expect(readmes.filter { !FileManager.default.fileExists(atPath: Repository.path($0)) } == [])
+    }
+
     @Test func allLuaScriptsAreCompiledIn() throws {
         let files = try FileManager.default.contentsOfDirectory(
             atPath: Repository.path("Sources/Components/Ingress/Lua")
