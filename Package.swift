@@ -58,18 +58,8 @@ func library(_ layer: Layer, _ name: String, _ dependencies: [Target.Dependency]
     let settings = strict + (layer == .assembly || optimizedForSize.contains(name) ? [size] : [])
     let path = "Sources/\(layer.rawValue)/\(name)"
     let excluded = ["README.md"] + embedded[name, default: []]
-    // SwiftPM recompiles a target only when one of its direct dependencies has changed.
-    let isOnNode = nodeTargets.contains(name) || ["MartletCommands", "Benchmarks"].contains(name)
-    let below = isOnNode ? Array(nodeTargets.prefix { $0 != name }) : []
-    let all = dependencies + below.map { Target.Dependency.target(name: $0) }
-    return .target(name: name, dependencies: all, path: path, exclude: excluded, swiftSettings: settings)
+    return .target(name: name, dependencies: dependencies, path: path, exclude: excluded, swiftSettings: settings)
 }
-
-/// The targets of a node, from the lowest. Each re-exports the one below it, and so uses the types of all of them.
-let nodeTargets = [
-    "Supervision", "DesiredObjects", "Node", "ClusterPKI", "HighAvailability", "Backup", "NodeProcesses", "Lifecycle",
-    "Hosting", "Diagnostics",
-]
 
 /// Like the assembly, these spend their time waiting for the API server, the kernel or other programs. Less inlining
 /// makes them smaller and quicker to build.
@@ -345,12 +335,13 @@ let package = Package(
             ]
         ),
         // Layer 6: assembly
+        library(.assembly, "Reporting", ["Core", "Documents", "KubernetesAPI", "Linux", "Logs", "Transport", logging]),
         library(
             .assembly,
             "Supervision",
             [
-                "CCrash", "Core", "Documents", "RPCMessages", "KubernetesAPI", "Linux", "Blocking", "Signals", "Logs",
-                "Systemd", "Identity", "Transport", "KubernetesClient", "DelegatedAccess", logging,
+                "CCrash", "Core", "Documents", "KubernetesAPI", "Linux", "Blocking", "Signals", "Logs", "Systemd",
+                "Identity", "Transport", "KubernetesClient", "DelegatedAccess", "Reporting", logging,
             ]
         ),
         library(
@@ -358,17 +349,35 @@ let package = Package(
             "DesiredObjects",
             [
                 "Core", "Documents", "Wire", "KubernetesAPI", "Linux", "Logs", "Identity", "KubernetesClient",
-                "Kubelet", "Runtime", logging,
+                "Kubelet", "Runtime", "Reporting", "Supervision", logging,
+            ]
+        ),
+        library(
+            .assembly,
+            "NodeState",
+            [
+                "Core", "Documents", "Settings", "Linux", "Blocking", "Logs", "Identity", "Runtime", "Reporting",
+                "Supervision", logging,
+            ]
+        ),
+        library(
+            .assembly,
+            "NodeConfiguration",
+            [
+                "Core", "Documents", "Settings", "KubernetesAPI", "Linux", "Logs", "Systemd", "Identity", "Transport",
+                "Store", "KubernetesClient", "APIServer", "Scheduler", "Controllers", "Kubelet", "Runtime", "Proxy",
+                "Ingress", "Dashboard", "Reporting", "Supervision", "NodeState", logging,
             ]
         ),
         library(
             .assembly,
             "Node",
             [
-                "Core", "Documents", "Settings", "KubernetesAPI", "DNSMessages", "Linux", "Blocking", "Logs", "Systemd",
-                "Identity", "Transport", "RPC", "Store", "KubernetesClient", "ControllerRuntime", "APIServer",
-                "Scheduler", "Controllers", "Kubelet", "Runtime", "Proxy", "DNS", "Balancer", "Ingress", "LocalVolumes",
-                "Dashboard", "NodeTunnel", "HelmCharts", "VolumeCopies", "StateFiles", nio, logging,
+                "Core", "Documents", "Settings", "KubernetesAPI", "DNSMessages", "VolumeCopies", "Linux", "Blocking",
+                "StateFiles", "Logs", "Systemd", "Identity", "Transport", "RPC", "KubernetesClient",
+                "ControllerRuntime", "NodeTunnel", "APIServer", "Scheduler", "Controllers", "Kubelet", "Runtime",
+                "Proxy", "DNS", "LocalVolumes", "Ingress", "Balancer", "HelmCharts", "Reporting", "Supervision",
+                "DesiredObjects", "NodeState", "NodeConfiguration", nio, logging,
             ]
         ),
         library(
@@ -376,7 +385,8 @@ let package = Package(
             "ClusterPKI",
             [
                 "Core", "Documents", "Settings", "KubernetesAPI", "Linux", "Identity", "Transport", "Store",
-                "KubernetesClient", "APIServer", "Controllers", "Kubelet", logging,
+                "KubernetesClient", "APIServer", "Controllers", "Kubelet", "Reporting", "Supervision", "DesiredObjects",
+                "NodeState", "NodeConfiguration", "Node", logging,
             ]
         ),
         library(
@@ -384,7 +394,8 @@ let package = Package(
             "HighAvailability",
             [
                 "Core", "KubernetesAPI", "Linux", "Blocking", "Logs", "Identity", "Transport", "Store",
-                "KubernetesClient", "APIServer", "Runtime", logging,
+                "KubernetesClient", "APIServer", "Runtime", "Reporting", "Supervision", "NodeState",
+                "NodeConfiguration", "Node", "ClusterPKI", logging,
             ]
         ),
         library(
@@ -392,7 +403,8 @@ let package = Package(
             "Backup",
             [
                 "Core", "Settings", "Linux", "Blocking", "Logs", "Identity", "Archives", "Store", "APIServer",
-                "LocalVolumes", crypto, cryptoExtras, logging,
+                "LocalVolumes", "Reporting", "Supervision", "NodeState", "NodeConfiguration", "Node", "ClusterPKI",
+                "HighAvailability", crypto, cryptoExtras, logging,
             ]
         ),
         library(
@@ -401,17 +413,38 @@ let package = Package(
             [
                 "CCrash", "Core", "Documents", "Settings", "KubernetesAPI", "Linux", "Logs", "Systemd", "Jail",
                 "Identity", "Transport", "Store", "KubernetesClient", "APIServer", "Scheduler", "Controllers",
-                "Kubelet", "Dashboard", logging,
+                "Kubelet", "Dashboard", "Reporting", "Supervision", "DesiredObjects", "NodeState", "NodeConfiguration",
+                "Node", "ClusterPKI", "HighAvailability", "Backup", logging,
             ]
         ),
         library(
             .assembly,
             "Lifecycle",
             [
-                "Core", "Documents", "Settings", "KubernetesAPI", "Linux", "Blocking", "Logs", "Systemd", "Identity",
-                "Transport", "RPC", "Archives", "Store", "KubernetesClient", "APIServer", "Scheduler", "Controllers",
-                "Kubelet", "Runtime", "Proxy", "LocalVolumes", "Ingress", "NodeTunnel", "VolumeCopies", crypto, nio,
-                logging,
+                "Core", "Documents", "Settings", "KubernetesAPI", "VolumeCopies", "Linux", "Blocking", "Logs",
+                "Systemd", "Identity", "Transport", "RPC", "Archives", "Store", "KubernetesClient", "NodeTunnel",
+                "APIServer", "Scheduler", "Controllers", "Kubelet", "Runtime", "Proxy", "LocalVolumes", "Reporting",
+                "Supervision", "DesiredObjects", "NodeState", "NodeConfiguration", "Node", "ClusterPKI",
+                "HighAvailability", "Backup", "NodeProcesses", nio, logging,
+            ]
+        ),
+        library(
+            .assembly,
+            "Migration",
+            [
+                "Core", "Documents", "Settings", "KubernetesAPI", "Linux", "Identity", "Transport", "Archives", "Store",
+                "KubernetesClient", "APIServer", "Kubelet", "Proxy", "Ingress", "Reporting", "Supervision",
+                "DesiredObjects", "NodeState", "NodeConfiguration", "Node", "ClusterPKI", "HighAvailability",
+                "NodeProcesses", "Lifecycle", crypto, logging,
+            ]
+        ),
+        library(
+            .assembly,
+            "Upgrade",
+            [
+                "Core", "KubernetesAPI", "Linux", "Blocking", "Systemd", "Identity", "Transport", "KubernetesClient",
+                "Runtime", "Reporting", "Supervision", "NodeState", "NodeConfiguration", "Node", "ClusterPKI",
+                "HighAvailability", "Backup", "Lifecycle", nio, logging,
             ]
         ),
         library(
@@ -419,16 +452,18 @@ let package = Package(
             "Hosting",
             [
                 "CCrash", "Core", "Documents", "Settings", "KubernetesAPI", "Linux", "Systemd", "Identity", "Archives",
-                "Runtime", logging,
+                "Runtime", "Reporting", "Supervision", "NodeState", "NodeConfiguration", "Node", "ClusterPKI",
+                "Lifecycle", "Upgrade", logging,
             ]
         ),
         library(
             .assembly,
             "Diagnostics",
             [
-                "Core", "Documents", "KubernetesAPI", "DNSMessages", "Linux", "Blocking", "Signals", "Identity",
-                "Transport", "RPC", "Archives", "Store", "KubernetesClient", "APIServer", "Controllers", "Runtime",
-                "Proxy", "LocalVolumes", "VolumeCopies", nio, logging,
+                "Core", "Documents", "KubernetesAPI", "DNSMessages", "VolumeCopies", "Linux", "Blocking", "Signals",
+                "Identity", "Transport", "RPC", "Archives", "Store", "KubernetesClient", "APIServer", "Controllers",
+                "Runtime", "Proxy", "LocalVolumes", "Reporting", "Supervision", "DesiredObjects", "NodeState",
+                "NodeConfiguration", "Node", "ClusterPKI", "HighAvailability", "Lifecycle", "Hosting", nio, logging,
             ]
         ),
         library(
@@ -436,7 +471,7 @@ let package = Package(
             "Envtest",
             [
                 "Core", "Documents", "KubernetesAPI", "Linux", "Identity", "KubernetesClient", "ControllerRuntime",
-                "Scheduler", "Controllers", "Supervision", logging,
+                "Scheduler", "Controllers", "Reporting", "Supervision", logging,
             ]
         ),
         library(
@@ -445,7 +480,8 @@ let package = Package(
             [
                 "Core", "Documents", "Settings", "KubernetesAPI", "DNSMessages", "Linux", "Logs", "Systemd", "Identity",
                 "Transport", "Store", "KubernetesClient", "APIServer", "Scheduler", "Controllers", "Kubelet", "Runtime",
-                "Proxy", "DNS", "CloudProvider", "Envtest",
+                "Proxy", "DNS", "CloudProvider", "Reporting", "Supervision", "NodeState", "NodeConfiguration", "Node",
+                "ClusterPKI", "Backup", "Lifecycle", "Migration", "Upgrade", "Hosting", "Diagnostics", "Envtest",
                 arguments, logging,
             ]
         ),
@@ -454,8 +490,8 @@ let package = Package(
             "Benchmarks",
             [
                 "Core", "Documents", "RPCMessages", "KubernetesAPI", "Linux", "Systemd", "Identity", "Transport", "RPC",
-                "KubernetesClient", "Runtime", nio,
-                arguments, logging,
+                "KubernetesClient", "Runtime", "Reporting", "Supervision", "NodeState", "NodeConfiguration",
+                "ClusterPKI", "Lifecycle", "Diagnostics", nio, arguments, logging,
             ]
         ),
         library(
@@ -652,12 +688,12 @@ let package = Package(
         tests(
             "ClusterTests",
             [
-                "Core", "Documents", "Settings", "Wire", "KubernetesAPI", "Linux", "Identity", "Transport", "Archives",
-                "Store", "KubernetesClient", "APIServer", "Controllers", "Kubelet", "Runtime", "LocalVolumes",
-                "Supervision", "DesiredObjects", "Node", "ClusterPKI", "HighAvailability", "Backup", "NodeProcesses",
-                "Lifecycle", "Hosting", "Diagnostics", "MartletCommands", "Benchmarks", "CommandLineTool",
-                "TestSupport", nio, crypto,
-                arguments, logging,
+                "Core", "Documents", "Settings", "Wire", "KubernetesAPI", "VolumeCopies", "Linux", "Identity",
+                "Transport", "Archives", "Store", "KubernetesClient", "APIServer", "Controllers", "Kubelet", "Runtime",
+                "LocalVolumes", "Reporting", "Supervision", "DesiredObjects", "NodeState", "NodeConfiguration", "Node",
+                "ClusterPKI", "HighAvailability", "Backup", "NodeProcesses", "Lifecycle", "Migration", "Upgrade",
+                "Hosting", "Diagnostics", "MartletCommands", "Benchmarks", "CommandLineTool", "TestSupport", nio,
+                crypto, arguments, logging,
             ],
             exclude: [
                 "Browser", "Configuration/released-flags.txt", "Functions", "README.md", "Transcripts",

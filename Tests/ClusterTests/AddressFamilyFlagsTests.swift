@@ -2,7 +2,7 @@ import ArgumentParser
 import Core
 import Testing
 
-@testable import Node
+@testable import NodeConfiguration
 
 /// The flags that decide the IP families of a cluster.
 struct AddressFamilyFlagsTests {

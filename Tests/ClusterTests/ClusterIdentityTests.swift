@@ -9,6 +9,8 @@ import Transport
 
 @testable import ClusterPKI
 @testable import Node
+@testable import NodeConfiguration
+@testable import Reporting
 @testable import Supervision
 
 /// A cluster's certificates through years, wrong clocks and lost files.

@@ -7,8 +7,8 @@ import Settings
 import Testing
 
 @testable import MartletCommands
-@testable import Node
-@testable import Supervision
+@testable import NodeConfiguration
+@testable import Reporting
 
 /// What the kubelet's flags and its configuration file come to.
 struct KubeletFlagsTests {

@@ -8,6 +8,7 @@ import Testing
 import Wire
 
 @testable import Node
+@testable import NodeConfiguration
 
 struct NodeRegistrationTests {
     /// An API server whose Node other writers change before each of the first eight updates.

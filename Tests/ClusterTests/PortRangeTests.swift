@@ -1,7 +1,7 @@
 import Settings
 import Testing
 
-@testable import Node
+@testable import NodeConfiguration
 
 struct PortRangeTests {
     @Test(arguments: [

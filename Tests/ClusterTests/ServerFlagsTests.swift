@@ -7,8 +7,8 @@ import Testing
 import Transport
 
 @testable import MartletCommands
-@testable import Node
-@testable import Supervision
+@testable import NodeConfiguration
+@testable import Reporting
 
 /// What kube-apiserver's flags come to where `martlet up` has defaults of its own.
 struct ServerFlagsTests {

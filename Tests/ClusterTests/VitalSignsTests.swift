@@ -1,7 +1,7 @@
 import Testing
 
 @testable import Benchmarks
-@testable import Supervision
+@testable import Reporting
 
 /// When `make bench NAME=soak` says that a cluster has not held.
 struct VitalSignsTests {

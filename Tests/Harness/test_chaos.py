@@ -187,6 +187,6 @@ class FindingTests(unittest.TestCase):
         self.assertEqual([self.explanation(is_of_volume=True), self.explanation()], ["volumeMissing", None])
 
     def test_the_kinds_are_those_of_the_program(self):
-        source = (TESTS.parent / "Sources/Assembly/Supervision/Findings/Finding+Kind.swift").read_text()
+        source = (TESTS.parent / "Sources/Assembly/Reporting/Findings/Finding+Kind.swift").read_text()
         kinds = set(re.findall(r"\w+", " ".join(re.findall(r"^ +case (.*)", source, re.MULTILINE))))
         self.assertEqual(findings.VOLUME_KINDS.union(*findings.FITTING_KINDS.values()) - kinds, set())

@@ -75,15 +75,18 @@ struct MechanismTests {
     }
 
     /// The preflight checks, the firewall, the status and the reset ask components, and do not name them.
-    @Test func onlyTheSettingsNameAComponent() {
-        let folder = "Sources/Assembly/Node/Components/"
-        let components = SourceTree.sources.filter { $0.path.hasPrefix(folder) }.flatMap(\.types)
-            .filter { $0.hasSuffix("Component") && $0 != "NodeComponent" }
-        #expect(components.contains("IngressComponent"))
-        let naming = SourceTree.sources.filter { file in
-            guard file.path.hasPrefix("Sources/Assembly/"), !file.path.hasPrefix(folder) else { return false }
-            return file.code.contains { line in components.contains { line.text.contains(String($0)) } }
+    @Test func noCommandNamesAComponent() {
+        let lines = SourceTree.sources.filter { $0.path.hasPrefix("Sources/Assembly/Node/Components/") }.flatMap(
+            \.lines
+        )
+        let components = lines.compactMap { $0.prefixMatch(of: /extension (\w+): NodeComponent/)?.1 }
+        #expect(components.contains("IngressSection"))
+        // Kubernetes' own components also run alone, so their sections have other users.
+        let standalone: Set<Substring> = ["APIServerSection", "ControllersSection", "KubeletSection", "StoreSection"]
+        let names = Set(components).subtracting(standalone)
+        let above = SourceTree.sources.filter { file in
+            file.path.hasPrefix("Sources/Assembly/") && !["NodeConfiguration", "Node"].contains(file.target)
         }
-        #expect(naming.map(\.path) == ["Sources/Assembly/Node/Settings/NodeSettings.swift"])
+        #expect(Self.places(in: above) { !names.isDisjoint(with: SourceTree.words(in: $0[...])) } == [])
     }
 }

@@ -29,8 +29,9 @@ enum ModuleMap {
             "Ingress", "CloudProvider", "Balancer", "Dashboard", "HelmCharts",
         ],
         [
-            "Supervision", "DesiredObjects", "Node", "ClusterPKI", "HighAvailability", "Backup", "NodeProcesses",
-            "Lifecycle", "Hosting", "Diagnostics", "Envtest", "MartletCommands", "Benchmarks", "CommandLineTool",
+            "Reporting", "Supervision", "DesiredObjects", "NodeState", "NodeConfiguration", "Node", "ClusterPKI",
+            "HighAvailability", "Backup", "NodeProcesses", "Lifecycle", "Migration", "Upgrade", "Hosting",
+            "Diagnostics", "Envtest", "MartletCommands", "Benchmarks", "CommandLineTool",
         ],
         ["martlet", "mctl", "containerd-shim-martlet-v1", "martlet-bench", "informer-bench", "protoc-gen-martlet"],
     ]
@@ -43,6 +44,8 @@ enum ModuleMap {
         "Shim": ["Systemd"],
         "Proxy": ["APIRules"],
         "DNS": ["APIRules"],
+        "Reporting": Set(Self.layers[5]),
+        "Supervision": Set(Self.layers[5]),
         "Benchmarks": ["MartletCommands"],
         "CommandLineTool": ["Supervision"],
         "martlet": ["Benchmarks"],

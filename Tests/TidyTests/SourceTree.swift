@@ -1,5 +1,6 @@
 import Foundation
 import TestPaths
+import Testing
 
 /// The repository's Swift files, read once.
 enum SourceTree {
@@ -48,6 +49,23 @@ enum SourceTree {
     }
 
     static func isOfName(_ byte: UInt8) -> Bool { isalnum(Int32(byte)) != 0 || byte == UInt8(ascii: "_") }
+
+    /// Returns the places in a target that name a type of a later folder. Each of its files must be in one of them.
+    static func upwardReferences(in target: String, folders: [String]) throws -> [String] {
+        let sources = Self.sources.filter { $0.path.hasPrefix(target + "/") && !$0.path.hasSuffix("/Exports.swift") }
+        try #require(!sources.isEmpty)
+        let files = try sources.map { file in
+            let rank = folders.firstIndex { file.path.hasPrefix("\(target)/\($0)/") }
+            return (file: file, rank: try #require(rank, "\(file.path)"))
+        }
+        let ranks = Dictionary(files.flatMap { file, rank in file.types.map { ($0, rank) } }, uniquingKeysWith: max)
+        return files.flatMap { file, rank in
+            file.code.flatMap { number, text in
+                Self.words(in: text[...]).filter { ranks[$0, default: 0] > rank && text[..<$0.startIndex].last != "." }
+                    .map { "\(file.path):\(number): \($0)" }
+            }
+        }
+    }
 
     /// Runs a program in the root of the repository, and returns what it wrote to both of its outputs.
     static func run(_ program: String, _ arguments: [String]) throws -> (status: Int32, output: String) {

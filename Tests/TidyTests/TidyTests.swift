@@ -60,7 +60,8 @@ struct TidyTests {
         #expect(violations.isEmpty, "\(violations.joined(separator: "\n"))")
     }
 
-    /// A dependency that nobody imports makes its target wait for it, and be built anew whenever it changes.
+    /// A dependency that nobody imports makes its target wait for it, and be built anew whenever it changes. An import
+    /// that is not declared goes unnoticed when it changes.
     @Test func declaredDependenciesAreImported() throws {
         let manifest = try Self.manifest()
         let products = manifest.matches(of: /let (\w+) = Target\.Dependency\.product\(name: "(\w+)"/)
@@ -72,6 +73,8 @@ struct TidyTests {
             let imported = Set(lines.compactMap { Self.importedModule($0.text) })
             let declared = dependencies.map { name in products.first { $0.1 == name }.map { String($0.2) } ?? name }
             #expect(declared.filter { !imported.contains($0) } == [], "\(target)")
+            guard ModuleMap.places[target]?.layer == 6 else { continue }
+            #expect(imported.intersection(ModuleMap.places.keys).subtracting(declared) == [], "\(target)")
         }
     }
 

@@ -2,6 +2,7 @@ internal import Core
 internal import Crypto
 internal import FoundationEssentials
 internal import Linux
+internal import Reporting
 
 /// The file format of age (https://age-encryption.org/v1), so that `age --decrypt` opens a backup without Martlet.
 /// Files of any size are streamed, and no byte is handed out before it is authenticated.

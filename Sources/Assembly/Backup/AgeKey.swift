@@ -2,6 +2,7 @@ internal import Core
 internal import Crypto
 internal import CryptoExtras
 internal import FoundationEssentials
+internal import Reporting
 
 /// A key to an `AgeFile`. The file's own random key is wrapped for each of these, in one stanza of its header:
 ///

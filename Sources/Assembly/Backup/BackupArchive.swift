@@ -1,4 +1,7 @@
+package import ClusterPKI
 internal import Linux
+package import NodeConfiguration
+package import Reporting
 
 /// The backup of a control plane, as a restore needs it: verified, and with its snapshot unpacked.
 package struct BackupArchive {

@@ -1,7 +1,11 @@
 internal import Archives
+package import ClusterPKI
 internal import Core
 package import Linux
 internal import LocalVolumes
+internal import NodeConfiguration
+package import NodeState
+internal import Reporting
 internal import Settings
 internal import Store
 
@@ -67,7 +71,7 @@ package struct BackupFile {
         if case .failure(let error) = found {
             self.volumeFault = "its volumes cannot be read: \(error)"
         } else {
-            self.volumeFault = lacking.isEmpty ? nil : "it lacks the data of \(OwnedDirectory.list(lacking))"
+            self.volumeFault = lacking.isEmpty ? nil : "it lacks the data of \(lacking.abridged)"
         }
         let record = NodeRecord(text: texts[Self.flagsName] ?? "")
         self.cluster = record.role == .worker ? nil : (try Self.keys(in: texts), try revision())

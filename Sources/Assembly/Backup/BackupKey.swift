@@ -1,6 +1,7 @@
 internal import Crypto
 internal import Identity
 internal import Linux
+internal import Reporting
 
 /// The keys with which a backup is encrypted or opened. A key file holds recipients and identities of age, each on a
 /// line of its own, or one line with a passphrase.

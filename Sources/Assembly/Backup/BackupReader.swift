@@ -1,7 +1,10 @@
 internal import Archives
+internal import ClusterPKI
 internal import Core
 internal import Crypto
 internal import Linux
+internal import NodeConfiguration
+package import Reporting
 
 /// One pass through a `BackupFile`, which decrypts it and checks its sums. Its methods block.
 package final class BackupReader {

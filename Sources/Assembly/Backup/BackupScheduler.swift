@@ -3,6 +3,11 @@ internal import Core
 internal import Linux
 package import Logging
 internal import Logs
+internal import Node
+package import NodeConfiguration
+internal import NodeState
+package import Reporting
+package import Supervision
 
 /// The component that follows a `BackupSchedule`, and records its failures for `martlet status`.
 package struct BackupScheduler: Sendable {

@@ -1,4 +1,5 @@
 internal import Linux
+internal import Reporting
 
 /// The check of a backup's file (`martlet backup verify`), which needs neither a cluster nor root.
 package struct BackupVerification {

@@ -1,9 +1,14 @@
 internal import Archives
+internal import ClusterPKI
 internal import Core
 internal import Crypto
 internal import Glibc
+package import HighAvailability
 internal import Linux
 internal import LocalVolumes
+package import NodeConfiguration
+internal import NodeState
+internal import Reporting
 internal import Settings
 internal import Store
 

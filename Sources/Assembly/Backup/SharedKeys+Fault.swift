@@ -1,5 +1,7 @@
 internal import APIServer
+internal import ClusterPKI
 internal import Identity
+internal import NodeState
 
 extension SharedKeys {
     /// Returns the reason why a control plane could not start with these keys; nil if it could. A running one has read

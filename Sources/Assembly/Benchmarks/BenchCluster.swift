@@ -5,7 +5,7 @@ internal import KubernetesClient
 internal import Lifecycle
 internal import Linux
 internal import Logging
-internal import Node
+internal import NodeConfiguration
 internal import Supervision
 internal import Synchronization
 internal import Transport

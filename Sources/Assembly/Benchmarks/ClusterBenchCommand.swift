@@ -1,5 +1,5 @@
 internal import ArgumentParser
-internal import Supervision
+internal import Reporting
 
 /// `martlet-bench cluster`: a cluster of this build, measured on this machine.
 struct ClusterBenchCommand: AsyncParsableCommand {

@@ -2,6 +2,8 @@ package import Identity
 package import KubernetesClient
 internal import Linux
 package import Logging
+internal import NodeConfiguration
+internal import Reporting
 internal import Settings
 
 /// The administrator's kubeconfig on disk. Its path is configurable, so it may be a file that the user owns.

@@ -2,6 +2,7 @@ internal import Core
 internal import Identity
 internal import Linux
 internal import Logging
+package import NodeConfiguration
 
 /// Renews the cluster's certificates while it runs, and restores their files and those of the CAs if they are lost.
 package struct CertificateRenewal {

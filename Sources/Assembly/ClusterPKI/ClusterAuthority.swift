@@ -2,6 +2,8 @@ internal import Core
 package import Identity
 internal import KubernetesAPI
 internal import Logging
+internal import Node
+internal import Reporting
 
 /// A certificate authority of the cluster.
 package enum ClusterAuthority: String, Sendable, CaseIterable {

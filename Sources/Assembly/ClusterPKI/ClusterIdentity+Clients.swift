@@ -1,6 +1,10 @@
 internal import Identity
 package import KubernetesClient
 internal import Linux
+package import Node
+internal import NodeState
+internal import Reporting
+internal import Supervision
 package import Transport
 
 extension ClusterIdentity {

@@ -2,6 +2,8 @@ internal import Core
 internal import Identity
 internal import KubernetesClient
 internal import Logging
+internal import Node
+internal import NodeState
 internal import Transport
 
 extension ClusterIdentity {

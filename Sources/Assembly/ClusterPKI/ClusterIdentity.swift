@@ -3,6 +3,11 @@ package import Identity
 internal import KubernetesClient
 internal import Linux
 package import Logging
+package import Node
+package import NodeConfiguration
+internal import NodeState
+internal import Reporting
+package import Supervision
 package import Transport
 
 /// The cluster's CAs, keys and certificates, which are stored in `pki/`.

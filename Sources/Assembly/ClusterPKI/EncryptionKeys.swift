@@ -2,7 +2,12 @@ internal import APIServer
 internal import Documents
 internal import Identity
 internal import Linux
+internal import Node
+internal import NodeConfiguration
+package import NodeState
+internal import Reporting
 package import Store
+internal import Supervision
 
 /// The file with the keys that encrypt a cluster's Secrets at rest.
 package enum EncryptionKeys {

@@ -1,8 +1,11 @@
 internal import Controllers
 internal import Core
+package import DesiredObjects
 internal import Identity
 internal import KubernetesAPI
 internal import KubernetesClient
+internal import Node
+package import NodeConfiguration
 internal import Settings
 
 /// The objects of a cluster that nodes can join: kubeadm's ConfigMaps and roles, and those for Martlet's workers.

@@ -1,11 +1,16 @@
 internal import APIServer
 internal import Core
+internal import DesiredObjects
 internal import Documents
 internal import Glibc
 internal import Identity
 internal import KubernetesAPI
 package import KubernetesClient
 internal import Logging
+package import Node
+package import NodeConfiguration
+internal import NodeState
+internal import Reporting
 
 /// The error that restarts a node's components because a CA bundle or the service account keys have changed.
 package struct AuthorityRotated: Error, CustomStringConvertible {

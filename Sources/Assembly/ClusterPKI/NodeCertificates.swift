@@ -3,6 +3,10 @@ internal import Identity
 internal import KubernetesClient
 internal import Linux
 package import Logging
+internal import Node
+package import NodeConfiguration
+internal import NodeState
+internal import Reporting
 
 /// The certificates of this machine's node, as `martlet certs` shows and changes them.
 package struct NodeCertificates {

@@ -3,6 +3,8 @@ internal import Documents
 package import Identity
 package import KubernetesAPI
 internal import Linux
+internal import NodeState
+internal import Reporting
 
 /// The files in `pki/` that all control planes share. Each control plane issues its other certificates from them.
 package struct SharedKeys: Hashable, Sendable {

@@ -1,6 +1,8 @@
 internal import Identity
 internal import Linux
 package import Logging
+internal import NodeState
+package import Supervision
 
 /// A copy of the `SharedKeys` with which a control plane has last served, from which lost and damaged files are put
 /// back. It lies beside `pki/`, so that it outlasts the loss of that directory.

@@ -1,6 +1,7 @@
 package import Identity
 internal import KubernetesAPI
 package import KubernetesClient
+package import Reporting
 
 /// The Secret `kubeadm-certs`: the `SharedKeys` for control planes that join, each sealed under the certificate key.
 package enum UploadedCertificates {

@@ -2,6 +2,7 @@ internal import Core
 package import Identity
 internal import KubernetesAPI
 package import KubernetesClient
+internal import Reporting
 
 /// A person's access to the cluster: a client certificate, and a binding of its name to a ClusterRole.
 ///

@@ -4,6 +4,9 @@ internal import Glibc
 package import Identity
 internal import KubernetesClient
 internal import Linux
+package import NodeConfiguration
+package import NodeState
+internal import Reporting
 internal import Settings
 
 /// The kubeconfig of a person who runs `martlet`, to which the cluster is added as a context such as `martlet-local`.

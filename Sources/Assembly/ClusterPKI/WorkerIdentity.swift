@@ -4,6 +4,10 @@ package import Kubelet
 internal import KubernetesClient
 internal import Linux
 package import Logging
+package import NodeConfiguration
+internal import NodeState
+internal import Reporting
+internal import Supervision
 
 /// A worker's kubeconfig and its two certificates, which it gets by CertificateSigningRequests.
 package struct WorkerIdentity: Sendable {

@@ -1,6 +1,7 @@
 internal import Core
 package import Identity
 package import KubernetesAPI
+package import Reporting
 
 extension BootstrapToken {
     /// The group of the tokens with which nodes may join, as kubeadm names it.

@@ -1,5 +1,9 @@
 internal import FoundationEssentials
+internal import Lifecycle
 internal import Linux
+internal import NodeConfiguration
+internal import Reporting
+internal import Supervision
 
 /// The output format of `martlet status` and `martlet check`.
 package enum DiagnosticOutput: String, CaseIterable, Sendable {

@@ -1,6 +1,10 @@
+internal import ClusterPKI
 internal import Controllers
 internal import KubernetesClient
 package import Logging
+internal import Node
+package import NodeConfiguration
+internal import Reporting
 internal import VolumeCopies
 
 /// The list of all copies of local volumes (`martlet volume list`).

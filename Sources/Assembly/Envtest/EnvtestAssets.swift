@@ -1,5 +1,6 @@
 internal import Core
 internal import Linux
+internal import Reporting
 internal import Supervision
 
 /// The folder that controller-runtime's envtest takes as `KUBEBUILDER_ASSETS`. It has a script for each of the three

@@ -2,6 +2,7 @@ internal import Identity
 internal import KubernetesClient
 internal import Linux
 package import Logging
+internal import Reporting
 internal import Supervision
 
 /// The directory of an API server for tests (`martlet envtest serve`), with its store, its keys and a kubeconfig.

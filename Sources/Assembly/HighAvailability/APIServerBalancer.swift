@@ -1,6 +1,9 @@
 internal import Core
 package import KubernetesAPI
 package import Logging
+package import NodeConfiguration
+internal import NodeState
+internal import Supervision
 internal import Synchronization
 internal import Transport
 

@@ -1,4 +1,8 @@
+internal import ClusterPKI
 package import Logging
+internal import NodeConfiguration
+internal import NodeState
+package import Reporting
 internal import Transport
 
 extension ClusterOptions {

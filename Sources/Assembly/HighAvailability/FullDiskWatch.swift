@@ -3,6 +3,8 @@ internal import Core
 internal import KubernetesAPI
 internal import Linux
 package import Logging
+package import NodeConfiguration
+internal import NodeState
 package import Store
 
 /// Turns clients away from a control plane whose disk is full, as long as another one can serve them. It gives up its

@@ -1,7 +1,11 @@
+package import ClusterPKI
 internal import Core
 internal import Linux
 package import Logging
+internal import Node
+internal import NodeState
 package import Store
+internal import Supervision
 
 /// Replaces a control plane's damaged store by a copy from the other members.
 ///

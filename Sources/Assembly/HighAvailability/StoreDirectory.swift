@@ -1,6 +1,9 @@
+internal import ClusterPKI
 internal import Core
 internal import Identity
 internal import Linux
+package import NodeConfiguration
+package import NodeState
 internal import Store
 
 /// The directory of a control plane's store, whose content is replaced by a restore or a join and never deleted.

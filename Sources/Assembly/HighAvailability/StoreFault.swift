@@ -1,4 +1,8 @@
+internal import ClusterPKI
 package import Logging
+package import NodeConfiguration
+internal import NodeState
+package import Reporting
 internal import Store
 
 /// A reason why a control plane cannot go on with the store that it has.

@@ -1,9 +1,15 @@
 internal import Blocking
+package import ClusterPKI
 internal import Core
 internal import Identity
 internal import KubernetesAPI
 package import Logging
+internal import Node
+package import NodeConfiguration
+package import NodeState
+internal import Reporting
 package import Store
+internal import Supervision
 internal import Transport
 
 /// A control plane's membership in the store, for commands that change it from outside the node's process.

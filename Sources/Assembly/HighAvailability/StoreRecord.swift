@@ -1,6 +1,9 @@
 internal import Core
 internal import Linux
+package import NodeConfiguration
+package import NodeState
 internal import Runtime
+internal import Supervision
 
 /// The facts about a control plane's store that are kept outside of it, since they matter when it cannot be read.
 package struct StoreRecord: Sendable {

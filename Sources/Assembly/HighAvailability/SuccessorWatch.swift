@@ -1,10 +1,16 @@
 internal import Blocking
+package import ClusterPKI
 internal import Core
 internal import Identity
 internal import KubernetesAPI
 internal import KubernetesClient
 package import Logging
+internal import Node
+internal import NodeConfiguration
+package import NodeState
+internal import Reporting
 package import Store
+internal import Supervision
 internal import Transport
 
 /// Makes a control plane stand down when a restore or a recovery has made a newer store of its cluster.

@@ -1,4 +1,6 @@
 internal import Core
+package import NodeState
+internal import Reporting
 package import Store
 
 /// Tells `martlet status` if the store's syncs are slow, and holds its `Loop` up while one does not end.

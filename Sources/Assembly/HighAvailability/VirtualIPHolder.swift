@@ -2,6 +2,8 @@ package import Core
 internal import Linux
 package import Logging
 internal import Logs
+internal import Reporting
+internal import Supervision
 
 /// Holds `--control-plane-vip` on this machine for as long as its store is the Raft leader. That is one machine at a
 /// time, and one that reaches a quorum.

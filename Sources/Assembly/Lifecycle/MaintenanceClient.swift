@@ -1,18 +1,20 @@
 internal import Core
 internal import Documents
 internal import Identity
-internal import KubernetesClient
-internal import Logging
-internal import NIOCore
+package import KubernetesClient
+package import Logging
+package import NIOCore
 internal import NodeTunnel
-internal import Transport
+internal import Reporting
+internal import Supervision
+package import Transport
 
 /// Calls the nodes' endpoints for administrators through the API server, with bodies of any size.
-struct MaintenanceClient: Sendable {
+package struct MaintenanceClient: Sendable {
     fileprivate let http: HTTPClient
 
     /// Runs `body` with both clients of an administrator who has a client certificate, and then closes them.
-    static func with(
+    package static func with(
         kubeconfig: String,
         logger: Logger,
         _ body: (KubernetesClient, MaintenanceClient) async throws -> Void
@@ -25,13 +27,13 @@ struct MaintenanceClient: Sendable {
 
     /// Sends a request without a body, and returns the body of the answer.
     @discardableResult
-    func send(_ method: String, _ path: String, on node: String) async throws -> HTTPBody {
+    package func send(_ method: String, _ path: String, on node: String) async throws -> HTTPBody {
         try await Self.checked(self.http.execute(Self.head(method, path, on: node)), from: node)
     }
 
     /// Sends a body as it arrives from elsewhere.
     /// - Parameter didSend: gets the number of bytes so far.
-    func put(
+    package func put(
         _ body: some AsyncSequence<ByteBuffer, any Error>,
         at path: String,
         on node: String,

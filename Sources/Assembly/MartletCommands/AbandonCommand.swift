@@ -1,6 +1,7 @@
 internal import ArgumentParser
 internal import Lifecycle
 internal import Node
+internal import Reporting
 internal import Supervision
 
 /// `martlet abandon`: takes the unfinished operations out of a node's journal.

@@ -3,7 +3,7 @@ internal import Backup
 internal import Core
 internal import Hosting
 internal import Lifecycle
-internal import Supervision
+internal import Reporting
 
 /// `martlet backup`: the store, the keys, the flags and the volumes in one archive.
 struct BackupCommand: AsyncParsableCommand {

@@ -1,9 +1,10 @@
 internal import ArgumentParser
 internal import ClusterPKI
 internal import Core
-internal import Lifecycle
 internal import Node
-internal import Supervision
+internal import NodeConfiguration
+internal import NodeState
+internal import Reporting
 
 /// `martlet certs`: a node's certificates and the cluster's CA.
 struct CertsCommand: AsyncParsableCommand {

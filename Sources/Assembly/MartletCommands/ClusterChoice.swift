@@ -1,7 +1,7 @@
 internal import Hosting
 internal import Linux
-internal import Node
-internal import Supervision
+internal import NodeState
+internal import Reporting
 
 /// The choice of a named cluster for a command that works on one. It is read before the other flags, because those can
 /// name files in the cluster's namespaces.

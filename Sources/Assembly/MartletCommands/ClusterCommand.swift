@@ -1,8 +1,6 @@
 internal import ArgumentParser
 internal import Hosting
-internal import Lifecycle
-internal import Node
-internal import Supervision
+internal import Reporting
 
 /// `martlet cluster`: named clusters for development and tests. Its commands are synchronous, since they fork.
 struct ClusterCommand: ParsableCommand {

@@ -1,9 +1,10 @@
 internal import ArgumentParser
 internal import Documents
 internal import Lifecycle
-internal import Node
+internal import Migration
+internal import NodeConfiguration
+internal import Reporting
 internal import Settings
-internal import Supervision
 
 /// `martlet config`: the node's settings.
 struct ConfigCommand: AsyncParsableCommand {

@@ -1,7 +1,7 @@
 internal import ArgumentParser
 internal import Envtest
 internal import Linux
-internal import Supervision
+internal import Reporting
 
 /// `martlet envtest`: a control plane for the tests of operators, which needs no root.
 struct EnvtestCommand: AsyncParsableCommand {

@@ -2,9 +2,9 @@ internal import ArgumentParser
 internal import Hosting
 internal import Lifecycle
 internal import Linux
-internal import Node
+internal import NodeConfiguration
+internal import Reporting
 internal import Runtime
-internal import Supervision
 
 /// `martlet image`: the images of a node.
 struct ImageCommand: AsyncParsableCommand {

@@ -2,7 +2,8 @@ internal import ArgumentParser
 internal import Core
 internal import Identity
 internal import Lifecycle
-internal import Node
+internal import NodeConfiguration
+internal import Reporting
 internal import Supervision
 
 /// `martlet init`: the first node of a cluster that other machines join.

@@ -1,6 +1,6 @@
 internal import ArgumentParser
 internal import Hosting
-internal import Node
+internal import Reporting
 internal import Settings
 internal import Supervision
 

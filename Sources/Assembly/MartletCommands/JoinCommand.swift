@@ -2,7 +2,8 @@ internal import ArgumentParser
 internal import Core
 internal import Identity
 internal import Lifecycle
-internal import Node
+internal import NodeConfiguration
+internal import Reporting
 internal import Supervision
 
 /// `martlet join`: makes this machine a worker or a further control plane. Nothing is written before the cluster is

@@ -1,6 +1,6 @@
 internal import ArgumentParser
 internal import Lifecycle
-internal import Node
+internal import NodeConfiguration
 
 /// `martlet kubeconfig`: access to the cluster for another machine, another person, or the invoking user.
 struct KubeconfigCommand: AsyncParsableCommand {

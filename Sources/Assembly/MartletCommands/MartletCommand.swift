@@ -3,7 +3,8 @@ internal import Hosting
 internal import Linux
 internal import Logging
 internal import Logs
-internal import Node
+internal import NodeState
+internal import Reporting
 internal import Supervision
 
 /// `martlet`: Kubernetes in one binary.

@@ -1,6 +1,7 @@
 internal import ArgumentParser
 internal import Core
-internal import Lifecycle
+internal import Migration
+internal import Reporting
 internal import Supervision
 
 /// `martlet migrate`: starts a control plane with the objects and keys of a kubeadm or k3s cluster.
@@ -65,13 +66,13 @@ struct MigrateCommand: AsyncParsableCommand {
     func run() async throws {
         guard let snapshot, let pki else { return try await self.runCheck() }
         try HostRequirements.check()
-        let source = Migration.Source(
+        let source = ClusterMigration.Source(
             snapshot: snapshot,
             pki: pki,
             encryptionProviderConfig: self.encryptionProviderConfig,
             dryRun: self.dryRun
         )
-        let migration = Migration(source, confirmation: self.confirmation.value, logger: self.logging.logger())
+        let migration = ClusterMigration(source, confirmation: self.confirmation.value, logger: self.logging.logger())
         try await BootstrapError.advising { try await migration.run(self.node.configuration()) }
     }
 

@@ -1,9 +1,9 @@
 internal import ArgumentParser
-internal import Lifecycle
 internal import Linux
+internal import Migration
 internal import Node
+internal import NodeConfiguration
 internal import Settings
-internal import Supervision
 
 /// `martlet move-store`: takes a cluster's objects to an external etcd, or back.
 struct MoveStoreCommand: AsyncParsableCommand {

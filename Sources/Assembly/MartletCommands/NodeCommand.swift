@@ -1,7 +1,7 @@
 internal import ArgumentParser
 internal import Lifecycle
 internal import Linux
-internal import Supervision
+internal import Reporting
 
 /// `martlet node`: lists and adds the nodes of `martlet up --nodes`, and injects failures into them.
 struct NodeCommand: AsyncParsableCommand {

@@ -1,7 +1,8 @@
 internal import ArgumentParser
 internal import Lifecycle
 internal import Logging
-internal import Node
+internal import NodeConfiguration
+internal import Reporting
 internal import Supervision
 
 /// `martlet logs`: shows the node's log, or changes its level.

@@ -2,6 +2,8 @@ internal import ArgumentParser
 internal import Hosting
 internal import Lifecycle
 internal import Node
+internal import NodeConfiguration
+internal import Reporting
 internal import Supervision
 
 /// `martlet reset`: returns the machine to its state before `martlet up`.

@@ -1,6 +1,7 @@
 internal import ArgumentParser
 internal import Core
 internal import Lifecycle
+internal import Reporting
 internal import Supervision
 
 /// `martlet restore`: restores a control plane from a backup, in place or on another machine.

@@ -1,7 +1,7 @@
 internal import ArgumentParser
 internal import ClusterPKI
-internal import Node
-internal import Supervision
+internal import NodeState
+internal import Reporting
 
 /// `martlet secrets`: manages the keys that encrypt a cluster's Secrets in its store.
 struct SecretsCommand: AsyncParsableCommand {

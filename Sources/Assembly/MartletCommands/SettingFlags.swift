@@ -1,8 +1,8 @@
 internal import ArgumentParser
 internal import Linux
-internal import Node
+internal import NodeConfiguration
+internal import Reporting
 internal import Settings
-internal import Supervision
 
 /// The flags of all settings of a root, for an `@OptionGroup`. The help has a heading for each section.
 ///

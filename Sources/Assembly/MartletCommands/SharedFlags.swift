@@ -1,8 +1,8 @@
 internal import ArgumentParser
 internal import Lifecycle
-internal import Node
+internal import NodeConfiguration
+internal import Reporting
 internal import Settings
-internal import Supervision
 
 extension ControlPlaneEndpoint: ExpressibleByArgument {}
 

@@ -1,6 +1,6 @@
 internal import ArgumentParser
+internal import Reporting
 internal import Store
-internal import Supervision
 
 /// `martlet snapshot`: examines and restores snapshots of the store, which have etcd's format.
 struct SnapshotCommand: AsyncParsableCommand {

@@ -1,6 +1,8 @@
 internal import ArgumentParser
 internal import Lifecycle
 internal import Node
+internal import NodeConfiguration
+internal import Reporting
 internal import Supervision
 
 /// `martlet stop`: ends a cluster's process and keeps its data.

@@ -1,6 +1,6 @@
 internal import ArgumentParser
 internal import Diagnostics
-internal import Node
+internal import NodeConfiguration
 
 /// `martlet support-bundle`: an archive for a bug report.
 struct SupportBundleCommand: AsyncParsableCommand {

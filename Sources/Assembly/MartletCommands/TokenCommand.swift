@@ -1,13 +1,13 @@
 internal import ArgumentParser
-internal import ClusterPKI
 internal import Controllers
 internal import Core
 internal import Identity
 internal import KubernetesAPI
 internal import KubernetesClient
 internal import Node
+internal import NodeConfiguration
+internal import Reporting
 internal import Settings
-internal import Supervision
 
 /// `martlet token`: bootstrap tokens, with kubeadm's subcommands and flags.
 struct TokenCommand: AsyncParsableCommand {

@@ -1,6 +1,7 @@
 internal import ArgumentParser
 internal import Hosting
 internal import Node
+internal import NodeConfiguration
 internal import Supervision
 
 /// `martlet uninstall`: returns the machine to its state before `martlet install`.

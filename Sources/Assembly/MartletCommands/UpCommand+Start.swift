@@ -7,6 +7,9 @@ internal import Lifecycle
 internal import Linux
 internal import Logging
 internal import Node
+internal import NodeConfiguration
+internal import NodeState
+internal import Reporting
 internal import Settings
 internal import Supervision
 internal import Systemd

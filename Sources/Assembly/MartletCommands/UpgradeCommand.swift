@@ -3,7 +3,8 @@ internal import Core
 internal import Hosting
 internal import Lifecycle
 internal import Node
-internal import Supervision
+internal import Reporting
+internal import Upgrade
 
 /// `martlet upgrade`: moves a running node to another version of the program.
 struct UpgradeCommand: AsyncParsableCommand {

@@ -1,8 +1,6 @@
 internal import ArgumentParser
 internal import Diagnostics
 internal import Lifecycle
-internal import Node
-internal import Supervision
 
 /// `martlet volume`: the volumes of the built-in StorageClass.
 struct VolumeCommand: AsyncParsableCommand {

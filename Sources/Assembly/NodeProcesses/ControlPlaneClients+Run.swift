@@ -1,10 +1,14 @@
+internal import Backup
+internal import ClusterPKI
 internal import Controllers
 internal import Core
+internal import DesiredObjects
 internal import Identity
 internal import Kubelet
 internal import KubernetesAPI
 internal import KubernetesClient
 internal import Logging
+internal import Node
 internal import Scheduler
 internal import Transport
 

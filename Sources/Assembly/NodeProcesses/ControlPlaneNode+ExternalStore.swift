@@ -1,4 +1,5 @@
 internal import APIServer
+internal import ClusterPKI
 internal import Core
 internal import Identity
 internal import KubernetesAPI
@@ -6,7 +7,10 @@ internal import KubernetesClient
 internal import Linux
 internal import Logging
 internal import Logs
+internal import NodeConfiguration
+internal import Reporting
 internal import Store
+internal import Supervision
 internal import Synchronization
 
 extension ControlPlaneNode {

@@ -1,10 +1,14 @@
+internal import ClusterPKI
 internal import Controllers
 internal import Core
+internal import DesiredObjects
+internal import HighAvailability
 internal import Identity
 internal import KubernetesAPI
 internal import KubernetesClient
 internal import Logging
 internal import Logs
+internal import Node
 internal import Store
 
 extension ControlPlaneNode {

@@ -1,6 +1,12 @@
+internal import ClusterPKI
 internal import Core
+internal import HighAvailability
 internal import Identity
 internal import Logging
+internal import Node
+internal import NodeConfiguration
+internal import NodeState
+internal import Reporting
 internal import Store
 internal import Synchronization
 internal import Transport

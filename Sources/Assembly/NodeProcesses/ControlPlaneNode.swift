@@ -1,12 +1,19 @@
 internal import APIServer
+internal import ClusterPKI
 internal import Core
 internal import Dashboard
+internal import HighAvailability
 internal import Identity
 internal import KubernetesAPI
 internal import KubernetesClient
 internal import Linux
 internal import Logging
+internal import Node
+internal import NodeConfiguration
+internal import NodeState
+internal import Reporting
 internal import Store
+internal import Supervision
 internal import Synchronization
 internal import Transport
 

@@ -1,6 +1,12 @@
+internal import ClusterPKI
 internal import Core
 internal import Linux
 internal import Logging
+internal import Node
+package import NodeConfiguration
+internal import NodeState
+package import Reporting
+internal import Supervision
 
 extension NodeProcess {
     /// Gives up the privileges that the role does not need. The process must have a single thread.

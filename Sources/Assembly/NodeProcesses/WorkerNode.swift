@@ -1,9 +1,17 @@
+internal import Backup
+internal import ClusterPKI
 internal import Core
+internal import HighAvailability
 internal import Identity
 internal import Kubelet
 internal import KubernetesAPI
 internal import KubernetesClient
 internal import Logging
+internal import Node
+internal import NodeConfiguration
+internal import NodeState
+internal import Reporting
+internal import Supervision
 
 /// A node without a control plane, running in this process. All its components authenticate with the kubelet's client
 /// certificate, and connect through the node's `APIServerBalancer`.

@@ -1,4 +1,2 @@
 // Makes every file of this target compare and search strings by their bytes. See Core's README.
 @_exported public import Core
-// The messages of its RPC protocols are used throughout the assembly.
-@_exported public import RPCMessages

@@ -2,7 +2,7 @@ import ArgumentParser
 import Settings
 
 @testable import MartletCommands
-@testable import Node
+@testable import NodeConfiguration
 
 extension ClusterOptions {
     /// The options of a node whose saved settings are these.

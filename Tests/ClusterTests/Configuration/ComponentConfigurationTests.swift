@@ -9,7 +9,7 @@ import Settings
 import Testing
 import Transport
 
-@testable import Node
+@testable import NodeConfiguration
 
 /// Every field of a component's configuration can be reached by a setting, or is listed here as the node's own affair.
 ///

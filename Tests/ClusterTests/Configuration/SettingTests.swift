@@ -9,7 +9,7 @@ import Testing
 import Wire
 
 @testable import MartletCommands
-@testable import Node
+@testable import NodeConfiguration
 
 /// The configuration file, the command line, and the rule by which they are merged.
 struct SettingTests {

@@ -1,10 +1,11 @@
 import Documents
 import Settings
-import Supervision
 import Testing
 
 @testable import Hosting
-@testable import Node
+@testable import NodeConfiguration
+@testable import NodeState
+@testable import Reporting
 
 /// The translation of kind's configuration file.
 struct KindConfigurationTests {

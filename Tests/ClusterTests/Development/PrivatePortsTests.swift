@@ -1,7 +1,8 @@
 import Settings
 import Testing
 
-@testable import Node
+@testable import NodeConfiguration
+@testable import NodeState
 
 /// The host's ports for a cluster in namespaces.
 struct PrivatePortsTests {

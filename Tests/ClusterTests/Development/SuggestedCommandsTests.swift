@@ -1,6 +1,6 @@
 import Testing
 
-@testable import Supervision
+@testable import Reporting
 
 struct SuggestedCommandsTests {
     @Test(arguments: [

@@ -3,7 +3,9 @@ import Testing
 
 @testable import ClusterPKI
 @testable import Diagnostics
-@testable import Node
+@testable import NodeConfiguration
+@testable import NodeState
+@testable import Reporting
 @testable import Supervision
 
 /// The judgements of `martlet status`, `check` and `support-bundle`, for faults that no namespace can have.

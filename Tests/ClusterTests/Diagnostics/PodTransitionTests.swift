@@ -3,7 +3,7 @@ import KubernetesAPI
 import Testing
 
 @testable import Diagnostics
-@testable import Supervision
+@testable import Reporting
 
 /// The pods that `martlet status` calls stuck.
 struct PodTransitionTests {

@@ -4,7 +4,9 @@ import TestPaths
 import Testing
 
 @testable import HighAvailability
-@testable import Node
+@testable import NodeConfiguration
+@testable import NodeState
+@testable import Reporting
 @testable import Supervision
 
 /// The steps that mend a control plane's store, for each state of the other members.

@@ -2,6 +2,7 @@ import Linux
 import Testing
 
 @testable import Diagnostics
+@testable import Reporting
 
 /// What `martlet check` finds missing for a storage driver.
 @Suite struct StorageEngineTests {

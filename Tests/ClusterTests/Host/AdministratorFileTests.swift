@@ -3,7 +3,7 @@ import Identity
 import Testing
 
 @testable import ClusterPKI
-@testable import Supervision
+@testable import Reporting
 
 /// A kubeconfig that the user has is neither written over nor removed.
 struct AdministratorFileTests {

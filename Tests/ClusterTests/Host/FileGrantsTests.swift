@@ -1,8 +1,9 @@
 import Linux
 import Testing
 
-@testable import Node
+@testable import NodeConfiguration
 @testable import NodeProcesses
+@testable import NodeState
 @testable import Supervision
 
 struct FileGrantsTests {

@@ -3,7 +3,8 @@ import Linux
 import Testing
 
 @testable import Diagnostics
-@testable import Node
+@testable import NodeConfiguration
+@testable import Reporting
 
 /// The paths at which DaemonSets and tools expect a node's files, below a root of the test's own.
 final class HostPathsTests {

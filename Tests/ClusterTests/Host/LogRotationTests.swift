@@ -2,7 +2,7 @@ import Foundation
 import Linux
 import Testing
 
-@testable import Supervision
+@testable import Reporting
 
 /// The log of a cluster in the background does not grow without end.
 struct LogRotationTests {

@@ -4,8 +4,9 @@ import TestPaths
 import Testing
 
 @testable import Lifecycle
-@testable import Node
-@testable import Supervision
+@testable import NodeConfiguration
+@testable import NodeState
+@testable import Reporting
 
 /// The log of a node.
 struct LogTests {

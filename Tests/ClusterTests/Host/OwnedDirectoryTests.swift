@@ -5,6 +5,8 @@ import Testing
 
 @testable import Lifecycle
 @testable import Node
+@testable import NodeConfiguration
+@testable import Reporting
 @testable import Supervision
 
 /// Which directories are a cluster's, and what goes with it.

@@ -6,7 +6,9 @@ import Settings
 import Testing
 
 @testable import Node
-@testable import Supervision
+@testable import NodeConfiguration
+@testable import NodeState
+@testable import Reporting
 
 /// What is said of a machine on which a cluster cannot start.
 struct PreflightTests {

@@ -2,8 +2,9 @@ import Core
 import Settings
 import Testing
 
-@testable import Node
+@testable import NodeConfiguration
 @testable import NodeProcesses
+@testable import Reporting
 @testable import Supervision
 
 /// The decisions about addresses, ranges and slow starts, without any network.

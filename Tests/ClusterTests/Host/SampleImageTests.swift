@@ -1,7 +1,7 @@
 import Testing
 
 @testable import Lifecycle
-@testable import Supervision
+@testable import Reporting
 
 /// The program from which the sample's image is made.
 struct SampleImageTests {

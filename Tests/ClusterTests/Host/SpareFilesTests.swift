@@ -5,6 +5,9 @@ import Testing
 
 @testable import ClusterPKI
 @testable import Node
+@testable import NodeConfiguration
+@testable import NodeState
+@testable import Supervision
 
 /// The copies from which a node's keys and settings are restored.
 struct SpareFilesTests {

@@ -2,7 +2,6 @@ import Documents
 import Testing
 
 @testable import ClusterPKI
-@testable import Node
 
 /// The context that `martlet up` adds to the invoking user's kubeconfig.
 struct UserKubeconfigTests {

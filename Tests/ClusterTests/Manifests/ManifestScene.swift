@@ -13,7 +13,7 @@ import Testing
 import Transport
 
 @testable import DesiredObjects
-@testable import Supervision
+@testable import Reporting
 
 /// An API server in this process, and a directory for the manifests of the control planes `a` and `b`.
 struct ManifestScene: Sendable {

@@ -9,6 +9,8 @@ import Wire
 @testable import HighAvailability
 @testable import Lifecycle
 @testable import Node
+@testable import NodeConfiguration
+@testable import Reporting
 @testable import Supervision
 
 /// The decisions of `init`, `join`, `upgrade`, `backup` and `certs` that need no machine.

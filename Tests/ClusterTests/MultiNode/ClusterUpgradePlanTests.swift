@@ -1,7 +1,7 @@
 import Node
 import Testing
 
-@testable import Lifecycle
+@testable import Upgrade
 
 /// Which nodes an upgrade of all nodes changes, and when it is refused.
 @Suite struct ClusterUpgradePlanTests {

@@ -9,6 +9,9 @@ import Testing
 @testable import DesiredObjects
 @testable import Lifecycle
 @testable import Node
+@testable import NodeConfiguration
+@testable import NodeState
+@testable import Reporting
 @testable import Supervision
 
 /// The host's part in a cluster of `martlet up --nodes`: its ports and its files.

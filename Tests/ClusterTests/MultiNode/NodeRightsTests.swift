@@ -4,7 +4,7 @@ import Settings
 import Testing
 import Wire
 
-@testable import Node
+@testable import NodeConfiguration
 
 /// The decisions of `martlet join` and of an upgrade about what a node may have.
 struct NodeRightsTests {

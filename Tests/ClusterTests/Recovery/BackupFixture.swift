@@ -4,8 +4,8 @@ import Testing
 
 @testable import Backup
 @testable import Lifecycle
-@testable import Node
-@testable import Supervision
+@testable import NodeConfiguration
+@testable import Reporting
 
 /// A directory with the files of a worker, whose backups need no running cluster.
 final class BackupFixture: Sendable {

@@ -5,7 +5,8 @@ import Testing
 
 @testable import Backup
 @testable import Node
-@testable import Supervision
+@testable import NodeState
+@testable import Reporting
 
 /// The kinds of key that a backup takes, beside the real age.
 @Suite(.needs("/usr/bin/age")) struct BackupKeyTests {

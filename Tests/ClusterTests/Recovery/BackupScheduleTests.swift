@@ -7,6 +7,9 @@ import Testing
 @testable import Backup
 @testable import Lifecycle
 @testable import Node
+@testable import NodeConfiguration
+@testable import NodeState
+@testable import Reporting
 @testable import Supervision
 
 /// The backups that a schedule makes, counts and deletes, and the failures that it reports.

@@ -14,8 +14,9 @@ import Wire
 @testable import Backup
 @testable import ClusterPKI
 @testable import Lifecycle
-@testable import Node
-@testable import Supervision
+@testable import NodeConfiguration
+@testable import NodeState
+@testable import Reporting
 
 /// The parts of backups and restores that need no cluster.
 final class BackupTests {

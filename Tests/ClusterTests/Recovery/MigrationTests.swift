@@ -5,8 +5,7 @@ import Testing
 import Wire
 
 @testable import ClusterPKI
-@testable import Lifecycle
-@testable import Node
+@testable import Migration
 
 /// The settings that `martlet migrate` derives from another cluster's objects.
 struct MigrationTests {

@@ -4,6 +4,7 @@ import Linux
 import Testing
 
 @testable import Node
+@testable import Reporting
 @testable import Supervision
 
 /// The lock and the journal of a node's operations.

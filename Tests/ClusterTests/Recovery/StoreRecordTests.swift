@@ -3,7 +3,8 @@ import Linux
 import Testing
 
 @testable import HighAvailability
-@testable import Node
+@testable import NodeConfiguration
+@testable import NodeState
 
 /// The faults of a store that can be told without opening it.
 struct StoreRecordTests {

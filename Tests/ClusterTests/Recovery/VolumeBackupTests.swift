@@ -5,7 +5,7 @@ import TestSupport
 import Testing
 
 @testable import Backup
-@testable import Supervision
+@testable import Reporting
 
 /// Volumes on their way into a backup and out of it.
 struct VolumeBackupTests {

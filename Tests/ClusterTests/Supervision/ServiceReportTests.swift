@@ -2,7 +2,6 @@ import Core
 import Testing
 
 @testable import NodeProcesses
-@testable import Supervision
 
 /// The supervisor's messages to systemd.
 struct ServiceReportTests {

@@ -3,8 +3,8 @@ internal import Core
 internal import KubernetesClient
 internal import Linux
 internal import Logging
-internal import Node
-internal import Supervision
+internal import NodeConfiguration
+internal import NodeState
 internal import Transport
 
 /// A `martlet apiserver` of the measured program as a child process, on a store of its own, in a directory that is

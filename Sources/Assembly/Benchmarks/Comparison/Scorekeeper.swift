@@ -1,5 +1,5 @@
 internal import Linux
-internal import Supervision
+internal import Reporting
 
 /// Runs measurements, prints the progress, and saves each reading at once, so that a failure loses no earlier one.
 final class Scorekeeper {

@@ -2,7 +2,6 @@ internal import KubernetesAPI
 internal import KubernetesClient
 internal import Lifecycle
 internal import Linux
-internal import Supervision
 
 /// One contender's share of one round of the node benchmark. It needs an `IsolatedRun`, which also cleans up after it.
 struct NodeTurn {

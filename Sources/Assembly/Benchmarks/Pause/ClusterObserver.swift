@@ -3,7 +3,6 @@ internal import KubernetesAPI
 internal import KubernetesClient
 internal import Linux
 internal import NIOCore
-internal import Supervision
 internal import Transport
 
 /// Observes a benchmark's cluster as its users do: it sends each Service a suitable request, and lists the pods.

@@ -3,6 +3,7 @@ internal import Diagnostics
 internal import Glibc
 internal import KubernetesClient
 internal import Lifecycle
+internal import Reporting
 internal import Supervision
 
 /// Stops all processes of a cluster for a time, as when the machine is suspended, and then starves them of CPU time.

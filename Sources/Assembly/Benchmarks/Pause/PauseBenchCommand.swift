@@ -1,5 +1,5 @@
 internal import ArgumentParser
-internal import Supervision
+internal import Reporting
 
 /// `martlet-bench pause`: checks that a cluster recovers by itself after its machine was suspended, and after it was
 /// starved of CPU time.

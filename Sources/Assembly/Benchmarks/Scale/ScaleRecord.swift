@@ -1,7 +1,7 @@
 internal import Core
 internal import KubernetesAPI
 internal import KubernetesClient
-internal import Supervision
+internal import Reporting
 internal import Synchronization
 
 /// The progress, latencies and costs of the scale benchmark, phase by phase. State: `Mutex`.

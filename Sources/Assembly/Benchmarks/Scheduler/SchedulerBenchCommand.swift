@@ -3,7 +3,7 @@ internal import Glibc
 internal import KubernetesAPI
 internal import KubernetesClient
 internal import Logging
-internal import Supervision
+internal import Reporting
 
 /// `martlet-bench scheduler`: how many pods a scheduler binds in a second, and what that costs it.
 struct SchedulerBenchCommand: AsyncParsableCommand {

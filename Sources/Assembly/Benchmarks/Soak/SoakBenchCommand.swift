@@ -1,6 +1,6 @@
 internal import ArgumentParser
 internal import Glibc
-internal import Supervision
+internal import Reporting
 
 /// `martlet-bench soak`: checks that a node leaks nothing and its cluster stays healthy while pods are continuously
 /// created and deleted on a busy machine.

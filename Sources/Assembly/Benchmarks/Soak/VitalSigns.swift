@@ -3,7 +3,6 @@ internal import KubernetesAPI
 internal import KubernetesClient
 internal import Lifecycle
 internal import NIOCore
-internal import Supervision
 internal import Synchronization
 internal import Transport
 

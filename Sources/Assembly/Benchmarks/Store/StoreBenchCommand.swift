@@ -1,7 +1,7 @@
 internal import ArgumentParser
 internal import Core
 internal import Logging
-internal import Node
+internal import Reporting
 internal import Supervision
 internal import Transport
 

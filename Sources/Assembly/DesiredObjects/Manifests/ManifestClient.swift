@@ -1,6 +1,7 @@
 internal import Documents
 internal import KubernetesAPI
 internal import KubernetesClient
+internal import Reporting
 
 /// Applies and prunes the objects of one control plane's manifests. A value serves one pass, and remembers the
 /// discovery documents and Nodes that it has read.

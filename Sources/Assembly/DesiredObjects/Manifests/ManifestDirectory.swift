@@ -1,5 +1,7 @@
 internal import Kubelet
 internal import Linux
+internal import Reporting
+package import Supervision
 
 /// The manifests directory of a node, without the static pods, which are the kubelet's.
 package struct ManifestDirectory: Sendable {

@@ -3,6 +3,7 @@ package import KubernetesClient
 internal import Linux
 internal import Logging
 internal import Logs
+internal import Reporting
 internal import Runtime
 
 /// Applies the manifests of a control plane's directory, keeps them applied, and prunes the objects that leave it.

@@ -1,6 +1,7 @@
 internal import Core
 internal import Documents
 internal import KubernetesClient
+internal import Reporting
 
 /// An object of a file in the manifests directory.
 package struct ManifestObject: Sendable {

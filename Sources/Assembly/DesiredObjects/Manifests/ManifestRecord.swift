@@ -1,3 +1,4 @@
+package import Reporting
 internal import Runtime
 
 /// The objects that a control plane has taken from its manifests, and what `martlet status` says about them.

@@ -4,8 +4,13 @@ internal import Core
 internal import Documents
 internal import KubernetesAPI
 internal import KubernetesClient
+internal import Lifecycle
 internal import Linux
 package import Logging
+package import NodeConfiguration
+internal import NodeState
+internal import Reporting
+internal import Supervision
 
 /// One archive with all that is needed to look into a fault from afar (`martlet support-bundle`).
 ///

@@ -1,8 +1,13 @@
 internal import Blocking
 internal import Core
+internal import Lifecycle
 internal import Linux
 package import Logging
+package import NodeConfiguration
+internal import NodeState
+internal import Reporting
 internal import Signals
+internal import Supervision
 
 /// Examines the machine before a start, and the cluster after it (`martlet check`).
 package struct ClusterCheck: Sendable {

@@ -2,8 +2,12 @@ internal import Archives
 internal import Core
 internal import KubernetesAPI
 internal import KubernetesClient
+internal import Lifecycle
 internal import Linux
+internal import NodeConfiguration
+internal import NodeState
 internal import RPC
+internal import Reporting
 internal import Runtime
 
 /// The trial of `martlet check` that runs a container. Its image is made on the spot, and holds one program that only

@@ -1,7 +1,10 @@
 internal import Core
 internal import KubernetesClient
 internal import Linux
+internal import Node
+internal import NodeConfiguration
 internal import Proxy
+internal import Reporting
 
 /// Names the likely cause of a failed probe, and its remedy. It does no I/O.
 struct NetworkCauses: Sendable {

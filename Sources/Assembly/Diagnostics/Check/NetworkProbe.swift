@@ -2,6 +2,8 @@ internal import Core
 internal import DNSMessages
 internal import Glibc
 internal import Linux
+internal import Node
+internal import Reporting
 
 /// One question to an address, asked from inside a pod or from the host.
 struct NetworkProbe: Sendable {

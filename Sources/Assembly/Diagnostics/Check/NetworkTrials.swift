@@ -1,7 +1,11 @@
 internal import Blocking
 internal import Core
+internal import Lifecycle
 internal import Linux
+internal import Node
+internal import NodeConfiguration
 internal import Proxy
+internal import Reporting
 
 /// Tries the pod network from inside one pod of this node. The sockets are made in the pod's network namespace, so
 /// their packets take the same way as those of a container.

@@ -1,7 +1,10 @@
 internal import Core
 internal import KubernetesAPI
 internal import KubernetesClient
+internal import Lifecycle
 internal import Linux
+internal import NodeConfiguration
+internal import Reporting
 
 /// A storage driver that needs something of each machine. Its own pods only crash, or hang, without that.
 package enum StorageEngine: String, CaseIterable, Sendable {

@@ -2,6 +2,7 @@ internal import Blocking
 internal import Core
 internal import KubernetesClient
 internal import Linux
+internal import NodeConfiguration
 
 /// The machines beyond this one that answer the host: its default gateways and its name servers. Pods are expected to
 /// reach these and nothing else, so that a machine without the internet passes, and no third party is contacted.

@@ -1,3 +1,5 @@
+internal import Reporting
+
 /// The result of one thing that `martlet check` or `martlet status` has tried.
 struct Trial: Codable, Sendable {
     /// The outcome. Only `failed` needs attention.

@@ -2,8 +2,14 @@ internal import Blocking
 internal import Core
 internal import KubernetesAPI
 internal import KubernetesClient
+internal import Lifecycle
 internal import Linux
 internal import Logging
+internal import Node
+internal import NodeConfiguration
+internal import NodeState
+internal import Reporting
+internal import Supervision
 
 /// Makes the pods of `martlet check`, runs the trials between them, and removes them again, also if it is cancelled.
 ///

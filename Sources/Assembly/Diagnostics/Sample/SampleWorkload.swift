@@ -1,9 +1,14 @@
 internal import Core
+internal import DesiredObjects
 internal import Identity
 package import KubernetesAPI
 internal import KubernetesClient
+internal import Lifecycle
 package import Logging
 internal import NIOCore
+package import NodeConfiguration
+internal import NodeState
+package import Reporting
 internal import Runtime
 internal import Transport
 

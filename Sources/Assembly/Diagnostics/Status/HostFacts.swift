@@ -1,7 +1,13 @@
 internal import Core
 internal import Glibc
+internal import Hosting
+internal import Lifecycle
 internal import Linux
+internal import Node
+internal import NodeConfiguration
+internal import NodeState
 internal import Proxy
+internal import Reporting
 internal import Transport
 
 /// The state of the machine that a node depends on. `init(_:isRunning:)` gathers it, and `findings` judges it.

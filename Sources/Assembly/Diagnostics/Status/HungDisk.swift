@@ -1,6 +1,7 @@
 internal import Core
 internal import Glibc
 internal import Linux
+internal import Supervision
 
 /// Tells from /proc whether a process waits for a disk that does not answer. The process cannot say so itself.
 enum HungDisk {

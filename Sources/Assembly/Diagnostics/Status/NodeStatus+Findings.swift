@@ -1,5 +1,10 @@
+internal import ClusterPKI
 internal import Core
 internal import KubernetesClient
+internal import Lifecycle
+internal import NodeConfiguration
+internal import NodeState
+internal import Reporting
 internal import Supervision
 
 // The judgement of a status. It does no I/O.

@@ -1,3 +1,7 @@
+internal import NodeConfiguration
+internal import NodeState
+internal import Reporting
+
 // The judgement of the store's members. It does no I/O.
 extension NodeStatus {
     var storeFindings: [Finding] {

@@ -1,5 +1,10 @@
+internal import ClusterPKI
 internal import Core
 internal import KubernetesClient
+internal import NodeConfiguration
+internal import NodeState
+internal import Reporting
+internal import Supervision
 
 // The screen of `martlet status`. It does no I/O.
 extension NodeStatus {

@@ -1,5 +1,10 @@
+internal import ClusterPKI
 internal import Core
 internal import Documents
+internal import NodeConfiguration
+internal import NodeState
+internal import Reporting
+internal import Supervision
 
 /// The state of a node and its cluster, as `martlet status -o json` prints it. Times are seconds since the epoch.
 struct NodeStatus: Codable, Sendable {

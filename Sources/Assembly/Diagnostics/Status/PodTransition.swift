@@ -1,6 +1,7 @@
 internal import Core
 internal import KubernetesAPI
 internal import KubernetesClient
+internal import Reporting
 
 /// A passing state of a pod, which only its node can end. It does no I/O.
 enum PodTransition: String, CaseIterable {

@@ -1,15 +1,24 @@
 internal import APIServer
 internal import Blocking
+internal import ClusterPKI
 internal import Controllers
 internal import Core
+internal import DesiredObjects
 internal import Documents
+internal import HighAvailability
 internal import Identity
 internal import KubernetesAPI
 internal import KubernetesClient
+internal import Lifecycle
 internal import Linux
 package import Logging
+internal import Node
+package import NodeConfiguration
+internal import NodeState
+internal import Reporting
 internal import Runtime
 internal import Store
+internal import Supervision
 internal import Transport
 
 /// Gathers the status of this machine's node (`martlet status`). All servers are asked at the same time.

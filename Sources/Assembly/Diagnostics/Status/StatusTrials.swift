@@ -3,6 +3,10 @@ internal import Core
 internal import Documents
 internal import KubernetesAPI
 internal import KubernetesClient
+internal import Node
+internal import NodeConfiguration
+internal import Reporting
+internal import Supervision
 
 /// The things that `martlet status` tries before it says that all is well. None of them leaves anything behind.
 struct StatusTrials: Sendable {

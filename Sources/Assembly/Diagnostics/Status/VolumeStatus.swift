@@ -1,4 +1,7 @@
 internal import LocalVolumes
+internal import Node
+internal import NodeConfiguration
+internal import NodeState
 internal import VolumeCopies
 
 /// The copies of local volumes on this node's disk, and the state of the protection of deleted ones.
@@ -37,7 +40,7 @@ struct VolumeStatus: Codable, Sendable {
             ("live here", self.live), ("deleted volumes kept here", self.kept),
             ("other copies here, which `martlet volume list` shows", self.others),
         ]
-        let displaced = self.displaced.isEmpty ? nil : OwnedDirectory.list(self.displaced)
+        let displaced = self.displaced.isEmpty ? nil : self.displaced.abridged
         return counts.filter { $0.1 > 0 }.map { "\($0): \($1)" }
             + [
                 displaced.map { "erased early to make room: \($0)" },

@@ -1,5 +1,6 @@
 internal import Core
 internal import KubernetesAPI
+internal import Reporting
 
 extension [WebhookCheck] {
     /// The findings about the webhooks that cannot be called. Those with the same fault share one.

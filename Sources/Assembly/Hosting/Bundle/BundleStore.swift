@@ -1,6 +1,8 @@
 internal import Core
 internal import Glibc
 internal import Linux
+internal import Reporting
+internal import Supervision
 internal import Synchronization
 
 /// The unpacked bundles of a machine, each in a directory that is named after its digest. Its calls block.

@@ -2,6 +2,7 @@ internal import Archives
 internal import Core
 internal import Glibc
 internal import Linux
+internal import Reporting
 
 /// The archive of `BundledFiles` that `make dist` appends to `martlet`.
 ///

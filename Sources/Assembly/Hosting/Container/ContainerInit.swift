@@ -1,6 +1,10 @@
 internal import Core
 internal import Glibc
 internal import Linux
+package import NodeConfiguration
+internal import NodeState
+internal import Reporting
+internal import Supervision
 
 /// The first process of a container whose command is `martlet up`.
 ///

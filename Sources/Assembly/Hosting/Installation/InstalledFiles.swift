@@ -1,6 +1,7 @@
 internal import Core
 internal import Glibc
 internal import Linux
+internal import Supervision
 
 /// The files that `martlet install` puts on a machine. A record lists them and the directories that were made for
 /// them, so that exactly those are removed again. Its calls block.

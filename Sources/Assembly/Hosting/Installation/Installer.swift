@@ -1,8 +1,14 @@
 internal import Core
+package import Lifecycle
 internal import Linux
 package import Logging
+package import Node
+package import NodeConfiguration
+internal import NodeState
+internal import Reporting
 internal import Runtime
 internal import Settings
+internal import Supervision
 internal import Systemd
 
 /// Puts a released `martlet` on a machine as a service, and takes it off again.

@@ -2,6 +2,12 @@ internal import Core
 internal import Glibc
 internal import Linux
 package import Logging
+package import Node
+package import NodeConfiguration
+internal import NodeState
+internal import Reporting
+internal import Supervision
+internal import Upgrade
 
 /// Carries out an `UpgradeStep` on this node, beside the node's own processes.
 package struct ProgramTrial {

@@ -1,5 +1,6 @@
 internal import Core
 internal import Linux
+internal import Supervision
 
 /// The cgroup that is the root of all others for a named cluster of root's. Its calls need a process with one thread.
 struct ClusterCgroup {

@@ -1,5 +1,6 @@
 internal import Glibc
 internal import Linux
+internal import Reporting
 
 /// A child that may outlive this process, and a socket to it. The caller must have a single thread.
 struct DetachedProcess {

@@ -1,7 +1,13 @@
+internal import ClusterPKI
 internal import Core
 internal import Glibc
+internal import Lifecycle
 internal import Linux
+internal import NodeConfiguration
+internal import NodeState
+internal import Reporting
 internal import Settings
+internal import Supervision
 internal import Systemd
 
 /// A cluster in namespaces of its own: a named one, or that of an ordinary user, who is root in them. Its commands
@@ -14,7 +20,7 @@ package struct IsolatedCluster {
 
     /// The variable that asks for such a cluster where it is more likely that `sudo` was forgotten.
     private static let variable = "MARTLET_ROOTLESS"
-    private static let dataDirectories = SavedLines(path: PrivateNetwork.directory + "/data-directories")
+    private static let dataDirectories = SavedLines(path: ClusterLayout.privateNetworkDirectory + "/data-directories")
 
     private let files: IsolatedFiles
     private let purpose: Purpose
@@ -66,7 +72,7 @@ package struct IsolatedCluster {
         guard let names = try? ClusterHome().all().map(\.name), !names.isEmpty, !PrivateNetwork.isInUse, !hasRootless,
             !Self.machineHasCluster
         else { return nil }
-        return "no named cluster was chosen: add --cluster with one of \(OwnedDirectory.list(names))"
+        return "no named cluster was chosen: add --cluster with one of \(names.abridged)"
     }
 
     /// Prints a note if `sudo` keeps this command from the only cluster that its caller has.
@@ -97,7 +103,7 @@ package struct IsolatedCluster {
     package static func remember(dataDirectory: String) throws {
         guard PrivateNetwork.isInUse else { return }
         // Nodes that start at the same time share the list, and may even have the same PID in their own namespaces.
-        try Descriptor(path: PrivateNetwork.directory, [.readOnly, .directory]).whileLocked {
+        try Descriptor(path: ClusterLayout.privateNetworkDirectory, [.readOnly, .directory]).whileLocked {
             try Self.dataDirectories.write((Self.dataDirectories.lines + [dataDirectory]).distinct)
         }
     }
@@ -207,7 +213,7 @@ package struct IsolatedCluster {
             guard self.isIdle else { CurrentProcess.exit(EXIT_FAILURE) }
             let isGone = hasFailed ? self.isNew : self.purpose == .remove
             let directories = Self.dataDirectories.lines + [NodeSettings.defaults.dataDirectory]
-            let hasData = directories.contains { Files.exists("\($0)/\(DirectoryMarker.fileName)") }
+            let hasData = directories.contains { Files.exists("\($0)/\(ClusterLayout.markerName)") }
             if isGone, !hasData { try self.removeFiles() }
             CurrentProcess.exit(EXIT_SUCCESS)
         }

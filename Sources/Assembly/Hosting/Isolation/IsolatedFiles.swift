@@ -1,7 +1,12 @@
+internal import ClusterPKI
 internal import Core
 internal import Glibc
 internal import Linux
+internal import NodeConfiguration
+internal import NodeState
+internal import Reporting
 internal import Runtime
+internal import Supervision
 
 /// The files of an `IsolatedCluster`, and the root directory that shows them at the paths which a node expects.
 struct IsolatedFiles {
@@ -102,12 +107,12 @@ struct IsolatedFiles {
         for path in [self.data, self.configuration] { try Files.makeDirectories(path, mode: 0o700) }
         try Files.setMode(self.data, 0o700)
         for path in Self.kept { try Files.makeRestricted(self.data + path, mode: 0o755) }
-        try Files.makeRestricted(self.data + PrivateNetwork.directory)
+        try Files.makeRestricted(self.data + ClusterLayout.privateNetworkDirectory)
     }
 
     /// Removes what `make` and the namespaces have left. Files of the user or of pods stay.
     func remove() throws {
-        try Files.removeTree(self.data + PrivateNetwork.directory)
+        try Files.removeTree(self.data + ClusterLayout.privateNetworkDirectory)
         for path in [self.firstProcess.path, self.lock] + self.homeEntries.map({ self.data + $0 }) {
             try Files.remove(path)
         }

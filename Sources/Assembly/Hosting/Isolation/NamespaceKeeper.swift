@@ -1,7 +1,12 @@
 internal import CCrash
 internal import Core
 internal import Glibc
+internal import Lifecycle
 internal import Linux
+internal import NodeConfiguration
+internal import NodeState
+internal import Reporting
+internal import Supervision
 
 /// The process that makes the namespaces of an `IsolatedCluster`, and connects their network to the host's for as long
 /// as their first process lives. All of it runs on the only thread of its process.
@@ -62,7 +67,7 @@ struct NamespaceKeeper {
 
     /// Starts the connector, and returns when the network is up.
     private static func connect(_ first: Int32) throws {
-        let log = PrivateNetwork.directory + "/\(Self.connector).log"
+        let log = ClusterLayout.privateNetworkDirectory + "/\(Self.connector).log"
         let arguments = [
             "--configure", "--mtu=65520", "--disable-host-loopback", "--enable-sandbox", "--enable-seccomp",
             "--api-socket=\(PrivateNetwork.socket)", "--ready-fd=0", "--netns-type=path", "/proc/\(first)/ns/net",

@@ -2,6 +2,7 @@ internal import CCrash
 internal import Core
 internal import Glibc
 internal import Linux
+internal import Reporting
 
 /// The user and group IDs that an ordinary user may give to containers (subuid(5), subgid(5)).
 struct SubordinateIDs {

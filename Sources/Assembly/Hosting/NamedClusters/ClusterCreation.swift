@@ -1,6 +1,10 @@
+internal import ClusterPKI
 internal import Glibc
 internal import Identity
 internal import Linux
+internal import NodeConfiguration
+internal import NodeState
+package import Reporting
 internal import Runtime
 internal import Settings
 

@@ -1,10 +1,14 @@
+internal import ClusterPKI
 internal import Core
 internal import Glibc
 internal import Identity
 internal import KubernetesAPI
 internal import Linux
+internal import NodeState
+package import Reporting
 internal import Runtime
 internal import Settings
+internal import Supervision
 
 /// The directory that has a user's named clusters, the saved ones, and what they share. All calls block, and need a
 /// process with a single thread.
@@ -129,7 +133,7 @@ package struct ClusterHome: Sendable {
     package func cluster(named name: String) throws -> NamedCluster {
         let all = try self.all()
         guard let cluster = all.first(where: { $0.name == name }) else {
-            let others = all.isEmpty ? "" : ", only \(OwnedDirectory.list(all.map(\.name)))"
+            let others = all.isEmpty ? "" : ", only \(all.map(\.name).abridged)"
             let owner = getuid() == 0 ? "Those of other users need no sudo" : "Those of root need sudo"
             let isSaved = try SavedCluster.all(in: self).contains { $0.name == name }
             let hint = isSaved ? "The saved one is used with `create --from`, and removed with `delete --saved`" : owner
@@ -215,7 +219,7 @@ package struct ClusterHome: Sendable {
         let names = try self.all().map(\.name) + SavedCluster.all(in: self).map { "\($0.name) (saved)" }
         guard !names.isEmpty else { return }
         let remedy = "remove those that you no longer need with `martlet cluster delete`, or add --keep-cluster"
-        throw BootstrapError(.badOption, "root has the named clusters \(OwnedDirectory.list(names)): \(remedy)")
+        throw BootstrapError(.badOption, "root has the named clusters \(names.abridged): \(remedy)")
     }
 
     // MARK: Images

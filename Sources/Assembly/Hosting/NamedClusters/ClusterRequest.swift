@@ -1,4 +1,7 @@
 internal import Linux
+package import NodeConfiguration
+internal import NodeState
+internal import Reporting
 internal import Settings
 
 /// The wishes for a new named cluster, from the command line and from kind's configuration file.

@@ -1,5 +1,7 @@
 internal import Glibc
 internal import Linux
+internal import Reporting
+internal import Supervision
 
 /// A command that gets a new cluster for as long as it runs (`martlet cluster run`). It needs a single thread.
 package struct ClusterRun {

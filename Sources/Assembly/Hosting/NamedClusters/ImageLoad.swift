@@ -1,6 +1,8 @@
 internal import Glibc
 internal import Identity
+internal import Lifecycle
 internal import Linux
+internal import Reporting
 
 /// The transfer of an image from Docker or Podman into a cluster (`martlet image load`). It needs a single thread.
 ///

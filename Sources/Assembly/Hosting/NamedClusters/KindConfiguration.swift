@@ -1,6 +1,11 @@
 internal import Documents
+internal import Lifecycle
 internal import Linux
+internal import NodeConfiguration
+internal import NodeState
+internal import Reporting
 internal import Settings
+internal import Supervision
 
 /// A configuration file of kind (`kind.x-k8s.io/v1alpha4`), from which a `ClusterRequest` is made. It does not ignore a
 /// field: one that cannot be honoured is refused.

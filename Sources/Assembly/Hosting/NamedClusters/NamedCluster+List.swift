@@ -1,4 +1,7 @@
 internal import Glibc
+internal import NodeConfiguration
+internal import NodeState
+internal import Reporting
 internal import Settings
 
 extension NamedCluster {

@@ -1,9 +1,16 @@
+internal import ClusterPKI
 internal import Core
 internal import Glibc
 internal import Identity
+internal import Lifecycle
 internal import Linux
+internal import Node
+internal import NodeConfiguration
+internal import NodeState
+package import Reporting
 internal import Runtime
 internal import Settings
+internal import Supervision
 
 /// A cluster of `martlet cluster`: an `IsolatedCluster` with a name, a context, and ports that were chosen for it.
 ///

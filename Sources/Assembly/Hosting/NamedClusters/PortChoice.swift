@@ -1,5 +1,8 @@
 internal import Glibc
 internal import Linux
+internal import NodeConfiguration
+internal import NodeState
+internal import Reporting
 internal import Settings
 
 /// Chooses ports of the machine that are free, and that none of a user's clusters has, even if it is stopped.

@@ -1,5 +1,8 @@
 internal import Core
 internal import Linux
+internal import NodeState
+package import Reporting
+internal import Supervision
 
 /// The copy of a stopped cluster's directory, from which any number of clusters can start (`martlet cluster save`). It
 /// has the objects, keys, settings and volumes, and the records that keep its images in the cache.
@@ -107,7 +110,7 @@ package struct SavedCluster {
     private func lock(shared: Bool) throws -> Descriptor {
         guard let lock = try? Descriptor(path: self.directory, [.readOnly, .directory]) else {
             let names = try Self.all(in: self.home).map(\.name)
-            let others = names.isEmpty ? "" : ", only \(OwnedDirectory.list(names))"
+            let others = names.isEmpty ? "" : ", only \(names.abridged)"
             throw BootstrapError(.badOption, "you have no saved cluster \(self.name)\(others)")
         }
         try lock.lockWaiting(shared: shared)

@@ -1,9 +1,16 @@
+internal import ClusterPKI
 internal import Controllers
 internal import Core
+internal import DesiredObjects
 package import Identity
 internal import KubernetesClient
 package import Logging
+internal import Node
+package import NodeConfiguration
+internal import NodeState
+internal import Reporting
 internal import Settings
+internal import Supervision
 
 /// The start of a first control plane, which other machines can then join (`martlet init`).
 package struct ClusterInitialization {

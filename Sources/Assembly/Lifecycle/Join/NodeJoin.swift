@@ -1,10 +1,17 @@
+internal import ClusterPKI
 internal import Core
+internal import HighAvailability
 package import Identity
 internal import KubernetesAPI
 internal import KubernetesClient
 internal import Linux
 package import Logging
+internal import Node
+package import NodeConfiguration
+internal import NodeState
+internal import Reporting
 internal import Settings
+internal import Supervision
 internal import Transport
 
 /// The joining of this machine to a cluster, as a worker or a further control plane (`martlet join`).

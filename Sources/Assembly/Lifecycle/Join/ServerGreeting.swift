@@ -3,6 +3,8 @@ internal import Documents
 internal import KubernetesClient
 package import Logging
 internal import NIOCore
+internal import Node
+package import NodeConfiguration
 internal import Transport
 
 /// An API server's response to `GET /version`, which gives its version and, in the Date header, its time.
@@ -11,7 +13,7 @@ package struct ServerGreeting: Sendable {
     /// consider its certificate not yet valid.
     package static let clockSkewSecondsMax: Int64 = 300
 
-    let minorVersion: Int?
+    package let minorVersion: Int?
     /// The seconds by which this machine's clock is ahead.
     package let skewSeconds: Int64
 

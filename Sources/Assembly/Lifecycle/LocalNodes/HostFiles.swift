@@ -1,5 +1,9 @@
 internal import Linux
+internal import Node
+internal import NodeState
+internal import Reporting
 internal import Runtime
+internal import Supervision
 
 /// The host's `manifests` and `images` directories, which its local nodes read through links in their own.
 struct HostFiles {

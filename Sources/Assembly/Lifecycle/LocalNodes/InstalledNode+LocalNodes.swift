@@ -1,8 +1,11 @@
 internal import APIServer
 internal import Glibc
 internal import Linux
+package import NodeConfiguration
+internal import Reporting
 package import Runtime
 internal import Settings
+internal import Supervision
 
 extension InstalledNode {
     /// Like `options(in:)`, for a command that works on one node. In a cluster of `martlet up --nodes`, it throws an

@@ -2,6 +2,8 @@ internal import KubernetesAPI
 internal import KubernetesClient
 internal import Linux
 package import Logging
+internal import Node
+internal import NodeConfiguration
 internal import Settings
 
 extension LocalCluster {

@@ -1,3 +1,4 @@
+internal import ClusterPKI
 internal import Core
 internal import Glibc
 internal import Identity
@@ -5,12 +6,17 @@ internal import KubernetesAPI
 internal import KubernetesClient
 internal import Linux
 internal import Logging
+internal import Node
+package import NodeConfiguration
+internal import NodeState
+package import Reporting
 internal import Runtime
 internal import Settings
+internal import Supervision
 
 /// A cluster of several `LocalNode`s on this machine (`martlet up --nodes`), set up by `init` and `join`.
 package struct LocalCluster: Sendable {
-    let options: ClusterOptions
+    package let options: ClusterOptions
     let shape: LocalShape
 
     /// Returns nil if the options describe a single node instead of a cluster of local nodes.
@@ -40,13 +46,13 @@ package struct LocalCluster: Sendable {
     package func node(named name: String) throws -> LocalNode {
         guard let node = self.nodes.first(where: { $0.name == name }) else {
             let names = self.nodes.map(\.name)
-            throw BootstrapError(.badOption, "there is no node \(name), only \(OwnedDirectory.list(names))")
+            throw BootstrapError(.badOption, "there is no node \(name), only \(names.abridged)")
         }
         return node
     }
 
     /// Returns the first control plane that runs. Throws if none does.
-    func servingControlPlane() throws -> LocalNode {
+    package func servingControlPlane() throws -> LocalNode {
         let links = try? HostLinks()
         guard let node = self.nodes.first(where: { $0.isControlPlane && $0.isServing(links) }) else {
             throw BootstrapError(.notReady, "no control plane is running: `martlet up` starts the cluster")

@@ -4,9 +4,14 @@ internal import KubernetesAPI
 internal import Linux
 internal import Logging
 internal import Logs
+internal import Node
+internal import NodeConfiguration
+internal import NodeState
 internal import Proxy
+package import Reporting
 internal import Runtime
 internal import Settings
+internal import Supervision
 
 /// The host's process in a cluster of local nodes (`martlet node keep`). It keeps what the host does for them: the
 /// published ports, the names for the API server's certificate, NAT, and the rules in the host's firewalls.
@@ -45,7 +50,7 @@ package struct LocalClusterKeeper {
 
     /// Starts the process unless it runs, and waits until it has made a pass with the cluster's settings.
     /// - Parameter program: the path of the program to start; nil for this one.
-    static func start(for cluster: LocalCluster, program: String? = nil, console: Console) async throws {
+    package static func start(for cluster: LocalCluster, program: String? = nil, console: Console) async throws {
         let layout = ClusterLayout(cluster.options)
         if ProcessLock.holder(path: layout.pidFile) == nil {
             try await BackgroundProcess(layout: layout, console: console, program: program, timeout: Self.startTimeout)

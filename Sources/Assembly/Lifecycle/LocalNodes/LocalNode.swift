@@ -1,7 +1,12 @@
 internal import Core
 internal import Glibc
-internal import Linux
+package import Linux
+internal import Node
+package import NodeConfiguration
+internal import NodeState
+internal import Reporting
 internal import Settings
+internal import Supervision
 
 /// A machine made of namespaces (network, mounts, PIDs, hostname, IPC), which runs a node like any other machine.
 ///
@@ -30,7 +35,7 @@ package struct LocalNode: Sendable {
     private var pidFile: SavedLines { SavedLines(path: "\(self.options.stateDirectory).pid") }
 
     /// True once `init` or `join` has come far enough for `martlet up` to start it.
-    var isSetUp: Bool {
+    package var isSetUp: Bool {
         let layout = ClusterLayout(self.options)
         return !SavedSettings(dataDirectory: self.options.dataDirectory).record.isEmpty
             && (self.options.isControlPlaneSetUp || Files.exists(layout.kubeletKubeconfig))
@@ -54,13 +59,13 @@ package struct LocalNode: Sendable {
     }
 
     /// True if the machine runs, and Martlet on it.
-    func isServing(_ links: HostLinks?) -> Bool { self.state(links) == .running && self.supervisor != nil }
+    package func isServing(_ links: HostLinks?) -> Bool { self.state(links) == .running && self.supervisor != nil }
 
     /// The PID that the node's supervisor has on the machine; nil if it is stopped.
     private var supervisor: Int32? { ProcessLock.holder(path: ClusterLayout(self.options).pidFile) }
 
     /// A path of the program that a serving node runs, even if its file has been replaced.
-    var runningProgram: String { "/proc/\(self.holder ?? 0)/root/proc/\(self.supervisor ?? 0)/exe" }
+    package var runningProgram: String { "/proc/\(self.holder ?? 0)/root/proc/\(self.supervisor ?? 0)/exe" }
 
     /// The settings that `join` and `restore` need as arguments. The node gets the others from the cluster.
     var ownArguments: [String] {
@@ -168,7 +173,7 @@ package struct LocalNode: Sendable {
 
     /// Runs this program on the machine, and returns what it printed.
     @discardableResult
-    func martlet(_ arguments: [String], onlyNetwork: Bool = false) async throws -> String {
+    package func martlet(_ arguments: [String], onlyNetwork: Bool = false) async throws -> String {
         let program = Program.ownFile
         let command = try self.entering([program] + arguments, onlyNetwork: onlyNetwork)
         do {

@@ -1,5 +1,10 @@
+internal import Backup
 internal import Core
 internal import Linux
+internal import Node
+internal import NodeConfiguration
+internal import NodeState
+internal import Reporting
 internal import Settings
 
 /// The restore of a cluster of local nodes: all stop, the control plane that made the backup is restored, and the

@@ -1,6 +1,7 @@
 internal import Core
 internal import Logging
 internal import Logs
+internal import NodeState
 internal import Synchronization
 internal import Transport
 

@@ -1,4 +1,7 @@
 internal import Core
+internal import Node
+internal import NodeConfiguration
+internal import Reporting
 internal import Settings
 
 /// A choice among the lines of a node's log.

@@ -3,6 +3,10 @@ internal import Glibc
 internal import Linux
 package import Logging
 internal import Logs
+package import NodeConfiguration
+internal import NodeState
+package import Reporting
+internal import Supervision
 
 /// The log of a node. It is in the journal while systemd runs the node, and else in a file. A node may have been run in
 /// both ways, so both are read.

@@ -1,9 +1,17 @@
+internal import Backup
+internal import ClusterPKI
 internal import Core
+internal import HighAvailability
 internal import KubernetesAPI
 internal import KubernetesClient
 internal import Linux
 internal import LocalVolumes
 package import Logging
+internal import Node
+package import NodeConfiguration
+internal import NodeState
+internal import Reporting
+internal import Supervision
 internal import VolumeCopies
 
 /// One backup of a running control plane or of a worker's volumes, made on request (`martlet backup`).

@@ -1,10 +1,18 @@
+internal import Backup
+internal import ClusterPKI
 internal import Core
+internal import HighAvailability
 internal import KubernetesAPI
 internal import KubernetesClient
 internal import Linux
 internal import LocalVolumes
 package import Logging
+internal import Node
+package import NodeConfiguration
+package import NodeState
+package import Reporting
 internal import Settings
+internal import Supervision
 
 /// The start of a control plane from a backup (`martlet restore`). This type plans the restore and asks for
 /// confirmation, and `Restoration` writes the files.

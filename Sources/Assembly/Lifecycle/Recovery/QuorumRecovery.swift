@@ -1,4 +1,10 @@
+internal import HighAvailability
 package import Logging
+internal import Node
+package import NodeConfiguration
+internal import NodeState
+package import Reporting
+internal import Supervision
 
 /// The recovery from a lost quorum, which makes this control plane the only member of the store (`martlet recover`).
 package struct QuorumRecovery {

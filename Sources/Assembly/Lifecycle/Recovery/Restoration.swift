@@ -1,7 +1,15 @@
+internal import Backup
+internal import ClusterPKI
 internal import Core
+internal import HighAvailability
 internal import Linux
 internal import Logging
+internal import Node
+internal import NodeConfiguration
+internal import NodeState
+internal import Reporting
 internal import Store
+internal import Supervision
 
 /// Replaces the node on this machine with a verified backup, without deleting any of that node's data.
 ///

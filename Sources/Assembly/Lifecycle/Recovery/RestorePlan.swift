@@ -1,5 +1,7 @@
 internal import Controllers
 internal import KubernetesAPI
+internal import Node
+internal import Reporting
 internal import VolumeCopies
 
 /// The decisions of a restore: which node this machine becomes, and so whether it can use the backup's local volumes,

@@ -1,9 +1,16 @@
+internal import Backup
 internal import Blocking
+internal import ClusterPKI
 internal import Core
+internal import HighAvailability
 internal import Identity
 internal import KubernetesAPI
 internal import KubernetesClient
 internal import Logging
+internal import Node
+internal import NodeConfiguration
+internal import Reporting
+internal import Supervision
 internal import Transport
 
 /// The search for a backup's cluster before the backup is restored. A restored store is newer than all others, so the

@@ -1,6 +1,8 @@
+internal import Backup
 internal import Core
 internal import Linux
 internal import LocalVolumes
+internal import Reporting
 internal import VolumeCopies
 
 /// Puts one node's volumes back from a backup, without deleting any data that the node has. Each volume comes back by

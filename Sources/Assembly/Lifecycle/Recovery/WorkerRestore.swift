@@ -1,7 +1,13 @@
+internal import Backup
 internal import Core
 internal import Linux
 internal import Logging
+internal import Node
+internal import NodeConfiguration
+internal import NodeState
+internal import Reporting
 internal import Settings
+internal import Supervision
 
 /// The restore of a worker's backup, which holds only volumes: on that worker, or on a machine that is to replace it.
 struct WorkerRestore {

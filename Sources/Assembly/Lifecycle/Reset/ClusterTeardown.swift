@@ -1,12 +1,19 @@
+internal import ClusterPKI
 internal import Core
 internal import Glibc
+internal import HighAvailability
 internal import Kubelet
 internal import Linux
 internal import LocalVolumes
 package import Logging
+package import Node
+package import NodeConfiguration
+internal import NodeState
 internal import Proxy
+package import Reporting
 internal import Runtime
 internal import Settings
+internal import Supervision
 
 /// Removes what a cluster leaves on a machine. Every step does nothing where there is nothing, so that it can be run
 /// again after a failure.
@@ -238,7 +245,7 @@ extension ResetPlan.Part {
         let place = self.directory.place
         let mounts = try LinuxSystemCalls().mountTable().entries(below: place).map(\.target)
         let removal = TreeRemoval(mountPoints: Set(mounts), kept: Set(volumes))
-        let last = [OperationJournal.fileName, DirectoryMarker.fileName]
+        let last = [OperationJournal.fileName, ClusterLayout.markerName]
         let own = try Files.names(in: place).filter { self.directory.isOwn($0) && !last.contains($0) }
         var left: [String] = []
         for path in own.map({ "\(place)/\($0)" }) {

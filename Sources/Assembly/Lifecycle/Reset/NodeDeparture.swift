@@ -1,7 +1,14 @@
+internal import ClusterPKI
 internal import Core
+internal import HighAvailability
 internal import KubernetesAPI
 internal import KubernetesClient
 package import Logging
+internal import Node
+package import NodeConfiguration
+internal import NodeState
+internal import Reporting
+internal import Supervision
 internal import Transport
 
 /// The removal of this machine from a cluster that goes on without it (`martlet leave`).

@@ -1,3 +1,5 @@
+package import Reporting
+
 /// The questions of the commands that remove a node from this machine.
 package struct Removal: Sendable {
     package let confirmation: Confirmation

@@ -1,8 +1,14 @@
+internal import ClusterPKI
 internal import Documents
 internal import Kubelet
 internal import Linux
 internal import LocalVolumes
+internal import Node
+package import NodeConfiguration
+package import NodeState
+internal import Reporting
 internal import Settings
+internal import Supervision
 internal import VolumeCopies
 
 /// The plan of everything `martlet reset` removes, computed before anything is touched.
@@ -43,7 +49,7 @@ package struct ResetPlan: Sendable {
                 throw BootstrapError(
                     .badOption,
                     "\(directory.flag) \(directory.path) is not Martlet's: it has no file "
-                        + "\(DirectoryMarker.fileName), and holds \(OwnedDirectory.list(names)); nothing was removed"
+                        + "\(ClusterLayout.markerName), and holds \(names.abridged); nothing was removed"
                 )
             case .cluster(let marker, let foreign):
                 try Self.check(marker, of: directory, options)

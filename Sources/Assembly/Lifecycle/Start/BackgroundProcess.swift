@@ -1,7 +1,11 @@
 internal import Core
 internal import Glibc
-internal import Linux
-internal import Logging
+package import Linux
+package import Logging
+internal import NodeConfiguration
+package import NodeState
+package import Reporting
+internal import Supervision
 
 /// Starts this program anew in a session of its own, with its output in the log, and follows it until it says that the
 /// cluster is ready.
@@ -17,10 +21,10 @@ package struct BackgroundProcess {
     /// The path of the program to start; nil for this program.
     var program: String?
     /// The API server's socket, for the new process to take over.
-    var listener: Descriptor?
+    package var listener: Descriptor?
     /// The time after which a process that is not ready is killed. Without one, the wait lasts as long as the start
     /// makes progress, and the process goes on trying afterwards.
-    var timeout: Duration?
+    package var timeout: Duration?
 
     package init(layout: ClusterLayout, console: Console, program: String? = nil, timeout: Duration? = nil) {
         self.layout = layout
@@ -137,7 +141,7 @@ package struct BackgroundProcess {
 
 extension ClusterOptions {
     /// Starts a node that a command has set up, and hands it over to the init system.
-    func startInBackground(console: Console, logger: Logger) async throws {
+    package func startInBackground(console: Console, logger: Logger) async throws {
         let process = BackgroundProcess(layout: ClusterLayout(self), console: console)
         try await process.start(self.upArguments(asVerboseAs: CommandLine.arguments))
         try await self.handOverToService(console: console, logger: logger)

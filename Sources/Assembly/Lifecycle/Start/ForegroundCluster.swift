@@ -1,8 +1,16 @@
+internal import Backup
+internal import ClusterPKI
 internal import Core
 internal import Glibc
+internal import HighAvailability
 package import Linux
 package import Logging
+package import NodeConfiguration
+internal import NodeProcesses
+internal import NodeState
+package import Reporting
 internal import Runtime
+package import Supervision
 internal import Transport
 
 /// Runs a node until it is told to end: this process supervises, and forks one process for each `ProcessRole`.

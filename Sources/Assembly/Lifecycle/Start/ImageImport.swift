@@ -1,7 +1,11 @@
 internal import Core
 internal import KubernetesAPI
 internal import Linux
+internal import Node
+internal import NodeConfiguration
+internal import Reporting
 package import Runtime
+internal import Supervision
 internal import Synchronization
 
 /// The import of one file into a node's image store, or into that of each local node (`martlet image import`).

@@ -1,3 +1,4 @@
+internal import Reporting
 package import Runtime
 
 /// The images of a node, or of all local nodes, as `martlet image list` shows them.

@@ -1,7 +1,9 @@
 internal import Core
 internal import Glibc
 internal import Linux
+internal import NodeConfiguration
 internal import Proxy
+package import Reporting
 internal import Runtime
 
 /// The features that a node needs of the kernel, and the messages for those that are missing.

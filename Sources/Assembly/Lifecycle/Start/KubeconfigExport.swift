@@ -1,7 +1,10 @@
+internal import ClusterPKI
 internal import Core
 internal import Identity
 internal import KubernetesClient
 package import Logging
+package import NodeConfiguration
+internal import Reporting
 
 /// Access to the cluster for another machine, another person, or the invoking user (`martlet kubeconfig`).
 package struct KubeconfigExport {

@@ -4,8 +4,12 @@ internal import Identity
 package import KubernetesClient
 internal import Linux
 package import Logging
+package import Node
+package import NodeConfiguration
+package import NodeState
 package import RPC
 package import Runtime
+internal import Supervision
 internal import Transport
 
 /// The ways in which a command asks the node on this machine, each with a short timeout.

@@ -1,4 +1,6 @@
 internal import Linux
+package import NodeConfiguration
+package import Reporting
 
 /// The OpenRC service that `martlet install` sets up, which starts and stops the machine's own node.
 package struct OpenRCService {

@@ -1,10 +1,17 @@
+internal import ClusterPKI
 internal import Core
+internal import HighAvailability
 internal import KubernetesAPI
 internal import Linux
+internal import Node
+package import NodeConfiguration
+internal import NodeState
 internal import Proxy
+package import Reporting
 internal import Runtime
 internal import Scheduler
 internal import Settings
+internal import Supervision
 internal import Transport
 
 /// Checks before anything starts that the machine has all that a cluster needs, and reports what is missing.
@@ -174,7 +181,8 @@ package struct Preflight {
             // Local nodes have ports of their own.
             let own = self.options.localShape == nil ? try await self.portProblems() : []
             let isPublishing = self.options.localShape != nil && ProcessLock.holder(path: layout.pidFile) != nil
-            return own + (isPublishing ? [] : try PrivateNetwork(self.options)?.portProblems() ?? [])
+            guard !isPublishing, let network = PrivateNetwork(self.options) else { return own }
+            return own + (try network.portProblems(served: self.options.watchPublishedPorts()()))
         case .diskSpace:
             guard self.options.runsStore else { return [] }
             return [try StoreRoom(path: layout.store).problem()].compactMap(\.self)

@@ -1,5 +1,6 @@
 internal import Glibc
 internal import Linux
+internal import Reporting
 
 /// A pipe through which a cluster in the background tells the process that started it, and nobody else, that it is
 /// ready.

@@ -3,7 +3,11 @@ internal import KubernetesAPI
 internal import KubernetesClient
 internal import Linux
 internal import Logging
+internal import NodeConfiguration
+package import NodeState
+package import Reporting
 internal import Settings
+internal import Supervision
 
 /// The pods of a cluster whose machines have just been started.
 ///
@@ -64,7 +68,7 @@ package struct ResumingPods: Sendable {
         do {
             let starting = try await client.list(CoreV1.Pod.self).items.filter(self.isStarting)
             guard !starting.isEmpty else { return nil }
-            let names = OwnedDirectory.list(starting.map { "\($0.metadata.namespace)/\($0.metadata.name)" })
+            let names = starting.map { "\($0.metadata.namespace)/\($0.metadata.name)" }.abridged
             return "these pods are not Ready yet, and `mctl why -A` says why: \(names)"
         } catch {
             return "it is not known whether the pods are Ready: \(error)"

@@ -5,7 +5,12 @@ package import KubernetesClient
 internal import Linux
 package import Logging
 internal import NIOCore
+internal import Node
+package import NodeConfiguration
+internal import NodeState
+package import Reporting
 package import Settings
+internal import Supervision
 internal import Systemd
 internal import Transport
 

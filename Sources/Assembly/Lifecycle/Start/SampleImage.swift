@@ -1,6 +1,7 @@
 internal import Archives
 package import KubernetesAPI
 internal import Linux
+internal import Reporting
 package import Runtime
 
 /// The sample's image, made from a static busybox, the bundled one or the machine's: no network is needed.

@@ -1,6 +1,10 @@
+internal import Backup
 internal import Documents
 internal import Linux
+internal import NodeConfiguration
+internal import Reporting
 package import Settings
+internal import Supervision
 
 /// The settings of this machine's node, as `martlet config` shows, checks and changes them.
 package struct SettingsEditor {

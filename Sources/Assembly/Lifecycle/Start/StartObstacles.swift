@@ -1,6 +1,12 @@
+internal import ClusterPKI
 internal import Core
+internal import HighAvailability
 internal import Linux
 package import Logging
+internal import Node
+package import NodeConfiguration
+internal import NodeState
+package import Reporting
 
 /// The reasons why a node's own files keep it from starting, for `martlet status` and `martlet check`. It changes
 /// nothing: those that only a start can find are taken from the record of the last one.

@@ -1,7 +1,13 @@
+internal import ClusterPKI
 internal import Controllers
 internal import KubernetesClient
 internal import LocalVolumes
 package import Logging
+internal import Node
+package import NodeConfiguration
+internal import NodeState
+package import Reporting
+internal import Supervision
 internal import VolumeCopies
 
 /// The erasure of copies at a person's wish (`martlet volume erase`).

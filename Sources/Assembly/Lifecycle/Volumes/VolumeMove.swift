@@ -4,6 +4,9 @@ internal import KubernetesAPI
 internal import KubernetesClient
 package import Logging
 internal import NIOCore
+internal import Node
+package import NodeConfiguration
+internal import Reporting
 internal import Transport
 internal import VolumeCopies
 

@@ -1,8 +1,12 @@
+internal import ClusterPKI
 internal import Controllers
 internal import Core
 internal import KubernetesAPI
 internal import KubernetesClient
 package import Logging
+internal import Node
+package import NodeConfiguration
+package import Reporting
 internal import VolumeCopies
 
 /// Gives a claim the data of a copy that a person has chosen (`martlet volume revive`). It writes that wish into the

@@ -2,6 +2,8 @@ internal import Controllers
 internal import Core
 internal import KubernetesAPI
 internal import KubernetesClient
+internal import Node
+internal import NodeConfiguration
 internal import VolumeCopies
 
 /// A command's wait for the volumes' reconciler.

@@ -6,6 +6,7 @@ internal import Identity
 internal import KubernetesClient
 internal import Logging
 internal import Node
+internal import NodeConfiguration
 internal import Settings
 internal import Store
 internal import Supervision

@@ -2,6 +2,7 @@ internal import ArgumentParser
 internal import Controllers
 internal import Core
 internal import KubernetesClient
+internal import Reporting
 internal import Supervision
 
 /// `martlet cloud-controller-manager`.

@@ -3,7 +3,7 @@ internal import Controllers
 internal import Core
 internal import Identity
 internal import KubernetesClient
-internal import Node
+internal import NodeConfiguration
 internal import Settings
 internal import Supervision
 

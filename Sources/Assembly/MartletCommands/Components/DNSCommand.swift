@@ -3,6 +3,7 @@ internal import Core
 internal import DNS
 internal import DNSMessages
 internal import Identity
+internal import Reporting
 internal import Supervision
 
 /// `martlet dns`.

@@ -1,8 +1,8 @@
 internal import ArgumentParser
 internal import KubernetesAPI
 internal import Logging
-internal import Node
-internal import Supervision
+internal import NodeConfiguration
+internal import Reporting
 
 /// The `--feature-gates` flag of a component that runs alone.
 struct FeatureGateFlags: ParsableArguments {

@@ -2,7 +2,8 @@ internal import ArgumentParser
 internal import Kubelet
 internal import Linux
 internal import Logging
-internal import Node
+internal import NodeConfiguration
+internal import Reporting
 internal import Settings
 internal import Supervision
 

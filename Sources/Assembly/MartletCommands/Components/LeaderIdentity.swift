@@ -1,4 +1,4 @@
-internal import Node
+internal import NodeConfiguration
 
 /// A process's identity in leader election.
 enum LeaderIdentity {

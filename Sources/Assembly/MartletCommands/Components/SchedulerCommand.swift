@@ -1,7 +1,8 @@
 internal import ArgumentParser
 internal import KubernetesAPI
 internal import KubernetesClient
-internal import Node
+internal import NodeConfiguration
+internal import Reporting
 internal import Scheduler
 internal import Supervision
 

@@ -1,6 +1,6 @@
 internal import ArgumentParser
 internal import Core
-internal import Node
+internal import NodeConfiguration
 internal import Proxy
 internal import Supervision
 

@@ -1,5 +1,6 @@
 internal import ArgumentParser
 internal import Core
+internal import Reporting
 internal import Store
 internal import Supervision
 

@@ -1,6 +1,6 @@
 internal import ArgumentParser
 internal import Core
-internal import Node
+internal import Reporting
 internal import Store
 internal import Supervision
 internal import Transport

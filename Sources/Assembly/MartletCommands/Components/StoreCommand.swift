@@ -1,7 +1,6 @@
 internal import ArgumentParser
 internal import Core
 internal import Identity
-internal import Node
 internal import Store
 internal import Supervision
 internal import Transport

@@ -1,5 +1,6 @@
 internal import KubernetesAPI
 internal import KubernetesClient
+internal import NodeConfiguration
 
 extension ClusterOptions {
     /// Returns an EndpointSlice, named as its Service is, whose only endpoint is this node.

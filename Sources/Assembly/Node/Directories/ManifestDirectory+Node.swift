@@ -1,5 +1,9 @@
+internal import DesiredObjects
 internal import Kubelet
 internal import Linux
+package import NodeConfiguration
+internal import NodeState
+package import Reporting
 
 extension ManifestDirectory {
     /// The directory of the node that has these options.

@@ -1,4 +1,7 @@
-package import Linux
+internal import Linux
+package import NodeConfiguration
+internal import NodeState
+internal import Reporting
 internal import Settings
 
 /// A directory that belongs to one cluster. Files are removed from it only if it has the cluster's marker, and only if
@@ -68,7 +71,7 @@ package struct OwnedDirectory: Sendable {
 
     /// True for a name that Martlet uses, or for a rotated or temporary variant of it, such as `martlet.log.1`.
     package func isOwn(_ name: String) -> Bool {
-        self.names.union([DirectoryMarker.fileName]).contains { name == $0 || name.hasPrefix($0 + ".") }
+        self.names.union([ClusterLayout.markerName]).contains { name == $0 || name.hasPrefix($0 + ".") }
     }
 
     /// Marks the directory as the cluster's, and restricts other users' access to it.
@@ -100,15 +103,10 @@ package struct OwnedDirectory: Sendable {
         guard names.allSatisfy({ self.isPrepared($0) || self.isEmptyPlace($0) }) else {
             throw BootstrapError(
                 .badOption,
-                "\(self.flag) \(self.path) holds what is not Martlet's (\(Self.list(names))): "
+                "\(self.flag) \(self.path) holds what is not Martlet's (\(names.abridged)): "
                     + "name a directory that is empty or does not exist"
             )
         }
-    }
-
-    /// The first few names, for a message.
-    package static func list(_ names: [String]) -> String {
-        names.prefix(5).joined(separator: ", ") + (names.count > 5 ? ", …" : "")
     }
 }
 
@@ -152,14 +150,4 @@ extension OwnedDirectory {
 
     /// Returns both directories of a cluster. The state directory may be inside the data directory.
     package static func all(_ options: ClusterOptions) -> [OwnedDirectory] { [.data(options), .state(options)] }
-}
-
-extension MountTable {
-    /// Returns the mount that a directory lies on, or would if it were made. Blocks.
-    package func holder(of directory: String) -> Entry? {
-        let place = ((try? Descriptor(path: directory, [.readOnly, .directory]))?.path ?? directory) + "/"
-        let above = self.entries.filter { $0.target == "/" || place.hasPrefix($0.target + "/") }
-        // Of two mounts at one place, the later one counts.
-        return above.reversed().max { $0.target.utf8.count < $1.target.utf8.count }
-    }
 }

@@ -1,5 +1,8 @@
 internal import Core
 internal import Logging
+internal import NodeConfiguration
+internal import NodeState
+internal import Supervision
 
 /// Writes the spare copies of a running node's keys and settings again if they are lost or damaged. The loss would
 /// otherwise go unnoticed until the copy is needed.

@@ -1,6 +1,7 @@
 internal import Core
 internal import Glibc
 internal import Linux
+package import NodeConfiguration
 internal import Proxy
 
 /// Creates the pods' bridge in the cases where it must exist before the first pod; the CNI plugin then takes it over.

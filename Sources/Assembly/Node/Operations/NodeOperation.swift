@@ -1,5 +1,8 @@
 internal import Core
 internal import Linux
+internal import NodeConfiguration
+internal import Reporting
+internal import Supervision
 
 /// An operation that owns its node: it holds the lock of the `OperationJournal`, and writes each step there before it
 /// takes it. State: that of the one task which runs it.

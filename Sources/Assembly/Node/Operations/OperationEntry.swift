@@ -1,3 +1,5 @@
+internal import Reporting
+
 /// An operation as the `OperationJournal` has it. It does no I/O.
 package struct OperationEntry: Codable, Equatable, Sendable {
     /// The commands that need a node for themselves.

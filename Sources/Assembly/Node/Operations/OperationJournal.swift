@@ -1,8 +1,10 @@
 internal import Core
 internal import Glibc
 internal import Linux
-internal import Settings
+package import NodeState
+package import Reporting
 internal import StateFiles
+internal import Supervision
 
 /// A node's one lock, and the journal of the operation that holds it and of those that are unfinished. Its calls block.
 ///
@@ -16,14 +18,14 @@ package struct OperationJournal: Sendable {
     }
 
     /// The name in the data directory. As a variant of the marker's, it is Martlet's own for earlier versions, too.
-    package static let fileName = "\(DirectoryMarker.fileName).operations"
+    package static let fileName = "\(ClusterLayout.markerName).operations"
     /// The wait for a lock that is held, which outlasts a probe or a command that is exiting.
     private static let lockTimeout = Duration.seconds(2)
 
     private let layout: ClusterLayout
 
     package init(dataDirectory: String) {
-        self.layout = ClusterLayout(dataDirectory: dataDirectory, stateDirectory: NodeSettings.defaults.stateDirectory)
+        self.layout = ClusterLayout(dataDirectory: dataDirectory, stateDirectory: ClusterLayout.defaultStateDirectory)
     }
 
     private var directory: String { self.layout.dataDirectory }

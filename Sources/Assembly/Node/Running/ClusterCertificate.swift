@@ -1,7 +1,9 @@
 internal import Core
 package import Identity
 internal import KubernetesClient
+package import NodeConfiguration
 internal import Settings
+internal import Supervision
 package import Transport
 
 /// A certificate that one of the cluster's CAs issues, with its subject. A component can declare its own.

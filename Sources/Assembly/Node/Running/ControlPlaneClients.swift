@@ -2,6 +2,10 @@ internal import Core
 internal import Identity
 package import KubernetesClient
 package import Logging
+package import NodeConfiguration
+package import NodeState
+internal import Reporting
+package import Supervision
 package import Transport
 
 /// The components of a control plane that are clients of its API server: the controllers in one process, and the

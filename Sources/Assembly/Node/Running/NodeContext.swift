@@ -6,8 +6,12 @@ internal import KubernetesAPI
 package import KubernetesClient
 internal import Linux
 internal import Logging
+package import NodeConfiguration
+internal import NodeState
 internal import Proxy
+package import Reporting
 internal import Runtime
+package import Supervision
 package import Transport
 
 /// Runs the tasks of a node's components, on a control plane as well as on a worker, and holds what they share.

@@ -6,7 +6,10 @@ internal import KubernetesAPI
 package import KubernetesClient
 internal import Logging
 internal import Logs
+package import NodeConfiguration
+internal import NodeState
 internal import Proxy
+internal import Reporting
 internal import Runtime
 internal import Settings
 

@@ -1,4 +1,5 @@
 package import Identity
+package import Supervision
 
 /// The certificates and keys that the API server's process hands to another process of its control plane.
 package struct ProcessCredentials: Equatable, Sendable {

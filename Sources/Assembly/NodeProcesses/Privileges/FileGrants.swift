@@ -1,8 +1,13 @@
 internal import APIServer
+internal import ClusterPKI
 internal import Documents
+internal import HighAvailability
 internal import KubernetesClient
 internal import Linux
+internal import NodeConfiguration
+internal import NodeState
 internal import Settings
+internal import Supervision
 
 /// The files that a deputy opens or changes for its process. All others stay closed to that process.
 struct FileGrants {
@@ -42,7 +47,7 @@ struct FileGrants {
         self.trees = [layout.pki, layout.store]
         self.notes = [layout.lastBackup.path]
         if let host = options.hostDirectory {
-            self.notes += ["\(host)/\(DirectoryMarker.fileName)", ClusterLayout.hostNames(in: host).path]
+            self.notes += ["\(host)/\(ClusterLayout.markerName)", ClusterLayout.hostNames(in: host).path]
         }
         self.records += StoreRecord(layout).outerPaths
         self.records += [FindingRecord.Topic.predecessors, .kubeconfig, .syncs].map { FindingRecord(layout, $0).path }

@@ -1,8 +1,13 @@
+internal import ClusterPKI
 internal import Core
 internal import Glibc
+internal import HighAvailability
 internal import Identity
 internal import Linux
 internal import Logging
+internal import NodeConfiguration
+internal import Reporting
+internal import Supervision
 internal import Synchronization
 
 /// The privileged half of a process that has given up root. It does what `FileGrants` and `DeputyTask` list, has no

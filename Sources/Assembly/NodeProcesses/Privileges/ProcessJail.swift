@@ -2,9 +2,14 @@ internal import APIServer
 internal import CCrash
 internal import Core
 internal import Glibc
+internal import HighAvailability
 internal import Jail
 internal import Linux
 internal import Logging
+internal import NodeConfiguration
+internal import NodeState
+internal import Reporting
+internal import Supervision
 
 /// Takes root away from the API server's process and from that of the controllers.
 package struct ProcessJail: Sendable {

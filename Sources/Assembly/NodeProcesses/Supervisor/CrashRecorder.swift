@@ -1,6 +1,7 @@
 internal import CCrash
 internal import Glibc
 internal import KubernetesClient
+internal import Supervision
 
 /// The memory in which one process leaves what its supervisor needs for a crash report.
 struct CrashRecorder {

@@ -2,6 +2,7 @@ internal import CCrash
 internal import Core
 internal import Glibc
 internal import KubernetesClient
+internal import Supervision
 
 /// The end of one of a node's processes by a signal.
 struct CrashReport {

@@ -1,4 +1,6 @@
 internal import Core
+internal import Reporting
+internal import Supervision
 
 /// Decides when the processes of a node start, restart and stop. It does no I/O.
 ///

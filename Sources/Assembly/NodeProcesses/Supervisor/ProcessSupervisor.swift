@@ -3,6 +3,10 @@ internal import Glibc
 internal import KubernetesClient
 internal import Linux
 package import Logging
+package import NodeConfiguration
+internal import NodeState
+package import Reporting
+package import Supervision
 internal import Systemd
 
 /// The parent of a node's processes: it forks them, restarts those that end or hang, and writes their crash reports.

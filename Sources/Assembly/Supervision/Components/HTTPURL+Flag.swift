@@ -1,4 +1,5 @@
 package import Core
+package import Reporting
 
 extension HTTPURL {
     /// Parses a URL such as `http://127.0.0.1:2379` from one of etcd's flags.

@@ -1,5 +1,6 @@
 internal import Blocking
 internal import Core
+internal import Reporting
 
 /// The time after which a server counts as silent for `martlet status`.
 package let probeTimeLimit = Duration.seconds(4)

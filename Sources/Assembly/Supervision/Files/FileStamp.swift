@@ -1,4 +1,5 @@
 internal import Linux
+internal import Reporting
 
 /// Tells whether a file has changed, without reading it. Unlike a `FileVersion`, it can be saved across a reboot.
 package struct FileStamp: Codable, Hashable, Sendable {

@@ -1,5 +1,6 @@
 internal import Documents
 internal import Identity
+internal import Reporting
 
 /// A file that must exist.
 package enum RequiredFile {

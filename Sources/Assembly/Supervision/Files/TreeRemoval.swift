@@ -1,4 +1,5 @@
 internal import Linux
+internal import Reporting
 
 /// Removes files and directories, even across file systems. A mount point is emptied and stays mounted, unless it is a
 /// pod's volume. Symbolic links are removed, not followed.

@@ -1,6 +1,7 @@
 internal import Core
 internal import Glibc
 internal import Linux
+internal import Reporting
 internal import Systemd
 
 /// Prepares and removes the cgroups that a node has beside those of its pods.

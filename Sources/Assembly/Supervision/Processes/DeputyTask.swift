@@ -1,4 +1,5 @@
 package import Linux
+internal import Reporting
 package import Synchronization
 
 /// The work that a process without privileges asks of its `ProcessDeputy`, beside access to files.

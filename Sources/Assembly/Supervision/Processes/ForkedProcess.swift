@@ -2,6 +2,7 @@ internal import CCrash
 internal import Dispatch
 internal import Glibc
 internal import Linux
+internal import Reporting
 internal import Systemd
 
 /// Copies of this process, made by fork(2) without exec. They share the program's relocated tables, which are several
@@ -47,23 +48,5 @@ package enum AsyncMain {
             exit(EXIT_SUCCESS)
         }
         dispatchMain()
-    }
-}
-
-/// An error that ends the program with a status, and prints nothing.
-package struct ExitStatus: Error, CustomStringConvertible {
-    /// The program's exit status.
-    package let code: Int32
-
-    package init(_ code: Int32) { self.code = code }
-
-    package var description: String { "exit status \(self.code)" }
-
-    /// Ends the program. Any other error than an `ExitStatus` is printed, as the argument parser prints it.
-    package static func exit(with error: any Error) -> Never {
-        if let status = error as? ExitStatus { Glibc.exit(status.code) }
-        let line = Array("Error: \(error)\n".utf8)
-        write(STDERR_FILENO, line, line.count)
-        Glibc.exit(EXIT_FAILURE)
     }
 }

@@ -1,4 +1,5 @@
 internal import Glibc
+package import Reporting
 
 /// The host prerequisites for running a cluster.
 package enum HostRequirements {

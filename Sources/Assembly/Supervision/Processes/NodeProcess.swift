@@ -1,4 +1,5 @@
 package import Logging
+package import Reporting
 
 /// One of the processes that the `ProcessSupervisor` has forked, as it sees itself.
 package struct NodeProcess: Sendable {

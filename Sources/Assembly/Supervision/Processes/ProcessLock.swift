@@ -1,6 +1,7 @@
 internal import Core
 internal import Glibc
 package import Linux
+internal import Reporting
 
 /// A PID file that a process keeps locked while it runs. The kernel releases the lock however the process ends, so a
 /// stale file never prevents a start. Only the file's owner may open it, because anyone who can open it can lock it.

@@ -1,17 +1,14 @@
 internal import APIServer
+package import DesiredObjects
 internal import Identity
 internal import KubernetesAPI
 internal import Linux
+package import NodeConfiguration
 internal import Settings
 
 /// The API server and the store have a process of their own, which `ControlPlaneNode` runs.
 extension APIServerSection: NodeComponent {
     package var logNames: [String] { ["apiserver", "dashboard"] }
-
-    package func ports(_ options: ClusterOptions) -> [PortClaim] {
-        let host = options.inheritsListener ? nil : options.anyAddress
-        return [PortClaim(self.$port, at: host, clients: options.isWorker ? .none : .pods)]
-    }
 
     package func desiredObjects(_ options: ClusterOptions) -> [DesiredObject] {
         // This gives the roles `edit` and `admin` the right to read their namespace's past.
@@ -39,12 +36,4 @@ extension APIServerSection: NodeComponent {
 
 extension StoreSection: NodeComponent {
     package var logNames: [String] { ["store"] }
-
-    package func ports(_ options: ClusterOptions) -> [PortClaim] {
-        let host = options.role == .single ? "127.0.0.1" : options.anyAddress
-        return [
-            PortClaim(self.$port, at: options.runsStore ? host : nil),
-            PortClaim(self.$peerPort, at: options.runsStore && options.isMultiNode ? host : nil),
-        ]
-    }
 }

@@ -1,7 +1,10 @@
 package import ControllerRuntime
 internal import Controllers
+package import DesiredObjects
 internal import KubernetesClient
+package import NodeConfiguration
 internal import Scheduler
+internal import Supervision
 
 extension ControllersSection: NodeComponent {
     package var logNames: [String] { ["controller-manager"] }

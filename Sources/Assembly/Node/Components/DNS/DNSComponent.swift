@@ -1,24 +1,21 @@
 internal import Core
 internal import DNS
 internal import DNSMessages
+package import DesiredObjects
 internal import KubernetesClient
 internal import Linux
+package import NodeConfiguration
 package import Proxy
+internal import Reporting
 internal import Settings
+internal import Supervision
 
-/// The cluster's DNS: each node answers its own pods, behind the Service `kube-dns`.
-package struct DNSComponent: NodeComponent {
+extension DNSSection: NodeComponent {
     static let certificate =
         ClusterCertificate("dns", user: "system:kube-dns", groups: ["martlet:dns"], holders: [.node])
-    /// Pods reach the server through its Service.
-    @Setting("The DNS server's port.", key: "networking.dnsPort", rule: .port) package var port = 10053
 
     package var logNames: [String] { ["dns"] }
     package var certificates: [ClusterCertificate] { [Self.certificate] }
-
-    package func ports(_ options: ClusterOptions) -> [PortClaim] {
-        [PortClaim(self.$port, at: options.nodeAddress, transports: [.tcp, .udp])]
-    }
 
     package func desiredObjects(_ options: ClusterOptions) -> [DesiredObject] {
         options.skips(.dns) ? [] : [DNSObjects(options: options).desired]

@@ -1,6 +1,8 @@
 internal import Core
+internal import DesiredObjects
 internal import KubernetesAPI
 internal import KubernetesClient
+internal import NodeConfiguration
 
 /// The Service `kube-dns` and its EndpointSlice, which lead to the DNS server in the node's process.
 struct DNSObjects: Sendable {

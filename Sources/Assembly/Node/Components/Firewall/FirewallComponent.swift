@@ -4,18 +4,12 @@ internal import KubernetesClient
 internal import Linux
 internal import Logging
 internal import Logs
+package import NodeConfiguration
+internal import NodeState
 internal import Proxy
 internal import Settings
 
-/// Lets the cluster's own traffic through the firewalls that other programs keep on the machine.
-package struct FirewallComponent: NodeComponent {
-    @Setting(
-        "Let the cluster's own traffic through the machine's firewalls, such as ufw.",
-        key: "networking.manageFirewall",
-        flag: "manage-firewall"
-    )
-    package var enabled = true
-
+extension FirewallSection: NodeComponent {
     package var logNames: [String] { ["firewall"] }
 
     package func tasks(on node: NodeContext) async -> [ComponentTask] {

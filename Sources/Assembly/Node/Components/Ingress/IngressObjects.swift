@@ -1,6 +1,8 @@
+internal import DesiredObjects
 internal import Ingress
 internal import KubernetesAPI
 internal import KubernetesClient
+internal import NodeConfiguration
 
 /// The objects of the ingress controller: its IngressClass, its own roles, and those of the nodes.
 enum IngressObjects {
@@ -11,7 +13,7 @@ enum IngressObjects {
 
     static func all(for settings: IngressSettings) -> [DesiredObject] {
         let namespace = PublishedTable.namespace
-        let controller = RBACV1.Subject(kind: "User", name: IngressComponent.certificate.user)
+        let controller = RBACV1.Subject(kind: "User", name: IngressSection.certificate.user)
         let readers = DesiredObject(name: IngressNames.proxyRole) { keeper in
             try Self.readers([]).watch(keeper)
             _ = try keeper.informers?.nodes(chosenBy: settings)
@@ -63,7 +65,7 @@ enum IngressObjects {
     private static func users(of settings: IngressSettings, _ keeper: ObjectKeeper) async throws -> [RBACV1.Subject] {
         guard settings.nodes != [.everything] else { return [.nodes] }
         let hasNewLabels =
-            settings.nodes == IngressComponent.defaultNodes ? try await Self.trustFormerNodes(keeper) : false
+            settings.nodes == IngressSection.defaultNodes ? try await Self.trustFormerNodes(keeper) : false
         // The caches would not have those labels yet.
         let nodes =
             if let informers = keeper.informers, !hasNewLabels {

@@ -1,20 +1,14 @@
 internal import Kubelet
 internal import Linux
 internal import Logging
+internal import NodeConfiguration
+internal import NodeState
 internal import Runtime
-package import Settings
+internal import Settings
+internal import Supervision
 
 extension KubeletSection: NodeComponent {
     package var logNames: [String] { ["kubelet"] }
-
-    package func validate(_ problems: inout SettingProblems, in options: ClusterOptions) {
-        // Only a kubelet that runs alone may leave the choice to the kernel.
-        if let objection = SettingRule.port.validate(self.port) { problems.add(self.$port, "\(objection)") }
-    }
-
-    package func ports(_ options: ClusterOptions) -> [PortClaim] {
-        [PortClaim(self.$port, at: options.anyAddress, clients: .podsAndNodes)]
-    }
 
     package func tasks(on node: NodeContext) -> [ComponentTask] { [("kubelet", node.runKubelet)] }
 }

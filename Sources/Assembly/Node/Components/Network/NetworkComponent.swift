@@ -1,9 +1,13 @@
 internal import APIServer
+package import DesiredObjects
 internal import Identity
 internal import KubernetesAPI
 package import KubernetesClient
 internal import Linux
+package import NodeConfiguration
+internal import NodeState
 internal import Proxy
+internal import Reporting
 internal import Runtime
 
 /// The pod network: the pods' bridge, the routes between nodes, and the enforcement of NetworkPolicies.

@@ -1,19 +1,10 @@
 internal import Linux
+internal import NodeConfiguration
 internal import Proxy
 internal import Settings
 
 extension ProxySection: NodeComponent {
     package var logNames: [String] { ["proxy"] }
-
-    /// The proxy can do without its endpoints, so their ports are required only where the user has chosen them.
-    package func ports(_ options: ClusterOptions) -> [PortClaim] {
-        [
-            (self.$healthzPort, options.anyAddress, options.proxyPorts.health),
-            (self.$metricsPort, options.metricsAddress ?? "127.0.0.1", options.proxyPorts.metrics),
-        ].compactMap { setting, host, port in
-            port.map { PortClaim(setting: setting, port: Int($0), host: setting.isSet ? host : nil, isVital: false) }
-        }
-    }
 
     package func tasks(on node: NodeContext) -> [ComponentTask] {
         guard node.options.skips(.proxy) else { return [("proxy", node.runProxy)] }

@@ -1,4 +1,7 @@
 internal import Core
+package import NodeConfiguration
+internal import NodeState
+package import Reporting
 internal import Runtime
 internal import Settings
 

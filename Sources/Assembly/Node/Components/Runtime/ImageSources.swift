@@ -2,7 +2,9 @@ internal import Core
 internal import KubernetesAPI
 internal import KubernetesClient
 internal import Logging
+internal import NodeConfiguration
 internal import Runtime
+internal import Supervision
 internal import Transport
 
 /// Connects a node's runtime to the cluster for image sharing: finds the other nodes, and records the pods' events.

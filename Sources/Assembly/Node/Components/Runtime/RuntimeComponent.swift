@@ -1,5 +1,7 @@
 internal import Kubelet
 internal import KubernetesClient
+package import NodeConfiguration
+package import Reporting
 internal import Runtime
 
 extension RuntimeSection: NodeComponent {

@@ -1,27 +1,23 @@
 internal import Blocking
 internal import Core
+package import DesiredObjects
 internal import KubernetesAPI
-internal import KubernetesClient
+package import KubernetesClient
+package import NodeConfiguration
 internal import NodeTunnel
-internal import Proxy
+package import Proxy
+package import Reporting
 internal import Settings
 internal import Transport
 
-/// The tunnels through which the API servers reach the workers that take no incoming connections.
-struct TunnelComponent: NodeComponent {
+extension TunnelSection: NodeComponent {
     /// The most nodes that `martlet status` tries, and the time that each gets.
     private static let triesMax = 64
     private static let tryTimeout = Duration.seconds(3)
 
-    @Setting(
-        "Let the API servers reach this worker through connections that it opens, if they cannot reach it otherwise.",
-        flag: "tunnel"
-    )
-    var enabled = true
+    package var logNames: [String] { ["tunnel"] }
 
-    var logNames: [String] { ["tunnel"] }
-
-    func desiredObjects(_ options: ClusterOptions) -> [DesiredObject] {
+    package func desiredObjects(_ options: ClusterOptions) -> [DesiredObject] {
         guard options.isMultiNode else { return [] }
         let rule = RBACV1.PolicyRule {
             $0.verbs = ["get", "post"]
@@ -30,13 +26,13 @@ struct TunnelComponent: NodeComponent {
         return DesiredObject.grant("martlet:node-tunnel", rules: [rule], to: [.nodes]).map(\.keptByAll)
     }
 
-    func tasks(on node: NodeContext) -> [ComponentTask] {
+    package func tasks(on node: NodeContext) -> [ComponentTask] {
         guard self.enabled, node.options.isWorker, node.hasOwnControlPlane, let tls = node.nodeTLS else { return [] }
         return [("tunnel", { try await Self.keepTunnels(on: node, tls: tls) })]
     }
 
     /// Not every router lets a machine reach its own external address, so its pods use the internal one.
-    func configure(_ proxy: inout ProxyConfiguration, on node: NodeContext) {
+    package func configure(_ proxy: inout ProxyConfiguration, on node: NodeContext) {
         let options = node.options
         guard !options.isWorker, options.externalAddress != nil else { return }
         let port = DiscoveryV1.EndpointPort {
@@ -82,7 +78,7 @@ struct TunnelComponent: NodeComponent {
         }
     }
 
-    func findings(_ options: ClusterOptions, asking client: KubernetesClient) async throws -> [Finding] {
+    package func findings(_ options: ClusterOptions, asking client: KubernetesClient) async throws -> [Finding] {
         guard options.isMultiNode, !options.isWorker else { return [] }
         let nodes = try await client.list(CoreV1.Node.self).items.filter {
             $0.status.isReady && $0.metadata.name != options.nodeName
@@ -104,7 +100,7 @@ struct TunnelComponent: NodeComponent {
             ),
         ]
         return findings.filter { !$0.names.isEmpty }.map {
-            Finding(.nodeUnreachable, "\($0.what): \(OwnedDirectory.list($0.names.sorted()))", remedy: $0.remedy)
+            Finding(.nodeUnreachable, "\($0.what): \($0.names.sorted().abridged)", remedy: $0.remedy)
         }
     }
 

@@ -1,30 +1,30 @@
-internal import Kubelet
+package import Kubelet
 internal import Linux
 internal import Logging
+package import NodeConfiguration
+internal import NodeState
+package import Reporting
 internal import Settings
+internal import Supervision
 
-/// A node's part in `martlet upgrade apply --all-nodes`.
-struct UpgradeComponent: NodeComponent {
-    @Setting("Let a cluster administrator replace this node's program from another machine.", flag: "remote-upgrades")
-    var remote = true
+extension UpgradeSection: NodeComponent {
+    package var logNames: [String] { ["upgrade"] }
+    package var fileNames: [String] { [UpgradeDirectory.name] }
 
-    var logNames: [String] { ["upgrade"] }
-    var fileNames: [String] { [UpgradeDirectory.name] }
-
-    func configure(_ kubelet: inout Kubelet.Configuration, on node: NodeContext) {
+    package func configure(_ kubelet: inout Kubelet.Configuration, on node: NodeContext) {
         // A kube-apiserver would pass these requests on for everybody who may use `nodes/proxy`.
         guard node.hasOwnControlPlane else { return }
         let endpoint = UpgradeEndpoint(node.options, logger: node.logger.of("upgrade"))
         kubelet.maintenance[UpgradeDirectory.name] = { await endpoint.answer($0, path: $1, to: $2) }
     }
 
-    func tasks(on node: NodeContext) async -> [ComponentTask] {
+    package func tasks(on node: NodeContext) async -> [ComponentTask] {
         // The copy of a program that was kept runs until this start.
         await node.logger.of("upgrade").attempt { try await UpgradeEndpoint(node.options, logger: node.logger).tidy() }
         return []
     }
 
-    func findings(_ options: ClusterOptions) -> [Finding] {
+    package func findings(_ options: ClusterOptions) -> [Finding] {
         let layout = ClusterLayout(options)
         let directory = UpgradeDirectory(layout)
         guard let process = ProcessLock.holder(path: layout.pidFile),

@@ -3,7 +3,11 @@ internal import Glibc
 internal import Linux
 internal import Logging
 internal import NIOCore
+internal import NodeConfiguration
+internal import NodeState
+internal import Reporting
 internal import Runtime
+internal import Supervision
 internal import Synchronization
 internal import Transport
 

@@ -3,6 +3,9 @@ internal import Kubelet
 internal import KubernetesAPI
 package import KubernetesClient
 package import Linux
+package import NodeConfiguration
+internal import Reporting
+internal import Supervision
 internal import VolumeCopies
 
 /// The conditions under which the kept data of deleted volumes are erased, by their node or by a person.

@@ -1,5 +1,6 @@
 internal import Controllers
 internal import KubernetesClient
+internal import Reporting
 
 extension SnapshotInventory {
     /// Returns the findings about snapshots. A failure to ask is one of them, so that it hides none about volumes.

@@ -1,7 +1,9 @@
 internal import Controllers
+internal import DesiredObjects
 internal import KubernetesAPI
 internal import KubernetesClient
 internal import Linux
+internal import NodeState
 
 /// The objects for dynamic provisioning: the local driver's CSIDriver and StorageClass.
 enum StorageObjects {

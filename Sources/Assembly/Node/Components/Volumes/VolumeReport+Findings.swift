@@ -1,6 +1,9 @@
 internal import Controllers
 package import KubernetesAPI
 internal import KubernetesClient
+internal import NodeConfiguration
+internal import NodeState
+package import Reporting
 internal import Settings
 internal import VolumeCopies
 
@@ -114,7 +117,7 @@ extension VolumeReport {
             )
         case .unconfirmed(let nodes):
             let cause =
-                "\(OwnedDirectory.list(nodes)) may have newer data than \(self.list(state)), and does not answer"
+                "\(nodes.abridged) may have newer data than \(self.list(state)), and does not answer"
             return Finding(.volumeWaiting, waiting, cause: cause, steps: self.steps(toHearFrom: nodes, about: state))
         case .forked(let other):
             let erasure = self.erasure(of: other)
@@ -248,7 +251,7 @@ extension Finding {
         let subject = node == options.nodeName ? "this node" : "the node \(node)"
         self.init(
             .volumeMissing,
-            "\(subject) has no data for the claim\(claims.count == 1 ? "" : "s") \(OwnedDirectory.list(claims))",
+            "\(subject) has no data for the claim\(claims.count == 1 ? "" : "s") \(claims.abridged)",
             cause: "their disk is not mounted, or their files were removed",
             steps: [
                 .restoreVolumeDisk(of: node, seenFrom: options),

@@ -2,6 +2,10 @@ package import Controllers
 internal import Core
 package import KubernetesAPI
 package import KubernetesClient
+package import NodeConfiguration
+internal import NodeState
+package import Reporting
+internal import Supervision
 package import VolumeCopies
 
 /// The local volumes of a cluster with their copies on all nodes, for `martlet status` and `martlet volume`. Only

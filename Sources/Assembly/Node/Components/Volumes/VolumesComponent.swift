@@ -1,29 +1,21 @@
 package import ControllerRuntime
 internal import Controllers
 internal import Core
+package import DesiredObjects
 internal import Documents
 package import Kubelet
 internal import KubernetesAPI
 package import KubernetesClient
 internal import LocalVolumes
+package import NodeConfiguration
+internal import NodeState
+package import Reporting
 internal import Settings
+internal import Supervision
 internal import Transport
 internal import VolumeCopies
 
-/// Dynamic provisioning: a CSI driver in each node's process backs PVCs with directories on that node.
-package struct VolumesComponent: NodeComponent {
-    static let scope: SettingScope? = .cluster
-
-    @Setting("Provision claims as directories on their nodes, by a default StorageClass.", flag: "local-volumes")
-    package var local = true
-    @Setting("Install the VolumeSnapshot CRDs and a class for local volumes.", flag: "volume-snapshots")
-    var snapshots = false
-    @Setting(
-        "Keep the data of a deleted local volume for history.retention, for mctl undo.",
-        flag: "keep-deleted-volumes"
-    )
-    package var keepDeleted = true
-
+extension VolumesSection: NodeComponent {
     /// The time for which the kubelet waits for kept volumes to give way, before it goes on to evict pods.
     private static let reclaimTimeout = Duration.seconds(30)
 

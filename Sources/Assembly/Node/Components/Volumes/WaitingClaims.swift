@@ -2,6 +2,10 @@ internal import Controllers
 internal import KubernetesAPI
 internal import KubernetesClient
 internal import LocalVolumes
+internal import NodeConfiguration
+internal import NodeState
+internal import Reporting
+internal import Supervision
 internal import VolumeCopies
 
 /// A worker's search for the local volumes that its pods cannot get. Only a control plane can compare the copies of all

@@ -1,0 +1,142 @@
+internal import Linux
+package import Supervision
+
+/// The paths of a cluster's files.
+package struct ClusterLayout: Hashable, Sendable {
+    /// The default of `--data-dir`.
+    package static let defaultDataDirectory = "/var/lib/martlet"
+    /// The default of `--state-dir`.
+    package static let defaultStateDirectory = "/run/martlet"
+    /// The name of the `DirectoryMarker` in both directories.
+    package static let markerName = ".martlet"
+    /// The directory that a cluster in namespaces shares with slirp4netns. It exists only inside of them.
+    package static let privateNetworkDirectory = "/var/lib/martlet-network"
+    /// The directory of the log of a node that has the default state directory.
+    package static let logDirectory = "/var/log/martlet"
+    /// The name of the built-in network's CNI configuration file.
+    package static let networkListName = "10-martlet.conflist"
+
+    package let dataDirectory: String
+    private let stateDirectory: String
+
+    /// The default layout of a machine whose root directory is at this path.
+    package init(below root: String) {
+        self.init(dataDirectory: root + Self.defaultDataDirectory, stateDirectory: root + Self.defaultStateDirectory)
+    }
+
+    package init(dataDirectory: String, stateDirectory: String) {
+        self.dataDirectory = dataDirectory
+        self.stateDirectory = stateDirectory
+    }
+
+    /// Returns the layouts of the local nodes that have a directory in this one. Blocks.
+    package func localNodes() throws -> [ClusterLayout] {
+        try Files.names(inOptional: "\(self.dataDirectory)/nodes").map { name in
+            let path = "/nodes/\(name)"
+            return ClusterLayout(dataDirectory: self.dataDirectory + path, stateDirectory: self.stateDirectory + path)
+        }
+    }
+    /// The runtime's records, with what containers have written.
+    package var runtimeRecords: [String] { ["containers", "sandboxes"].map { "\(self.dataDirectory)/\($0)" } }
+    /// The OCI bundles of the containers that were created since the machine's boot, by their IDs.
+    package var containerBundles: String { "\(self.stateDirectory)/containers" }
+    /// Keys and certificates.
+    package var pki: String { Self.pki(in: self.dataDirectory) }
+    /// The store's EncryptionConfiguration, including the keys; readable by its owner only.
+    package var encryption: String { "\(self.pki)/encryption.yaml" }
+    /// The store's log and state.
+    package var store: String { "\(self.dataDirectory)/store" }
+    /// Returns the empty file in a store's directory whose time is that at which the store was made from a backup.
+    package static func restoreMark(in store: String) -> String { "\(store)/restored" }
+    /// The snapshot from which a restore or a move of the store makes a new one.
+    package var unpackedSnapshot: String { "\(self.store).db" }
+    /// The image store, and the archives that are imported into it at the start.
+    package var images: String { "\(self.dataDirectory)/images" }
+    /// The kubelet's root directory, which holds the pods' volumes. They are mounted below `kubeletDirectory`.
+    package var kubelet: String { "\(self.dataDirectory)/kubelet" }
+    /// The persistent volumes and snapshots of the local driver.
+    package var volumes: String { Self.volumes(in: self.dataDirectory) }
+    /// Manifests of static pods, and those that a control plane applies.
+    package var manifests: String { "\(self.dataDirectory)/manifests" }
+    /// The `ManifestRecord`.
+    package var manifestRecord: String { "\(self.manifests).json" }
+    /// The network configuration that CNI plugins read.
+    package var networkConfiguration: String { "\(self.dataDirectory)/cni" }
+    /// The CNI configuration file of the pod network.
+    package var networkList: String { "\(self.networkConfiguration)/\(Self.networkListName)" }
+    /// A worker's kubeconfig, which names its client certificate.
+    package var kubeletKubeconfig: String { "\(self.pki)/kubelet.conf" }
+    /// The copy from which a lost or damaged `kubeletKubeconfig` is put back.
+    package var spareKubeconfig: CheckedFile { CheckedFile(path: self.kubeletKubeconfig + ".spare") }
+    /// The node's private key for an encrypted pod network.
+    package var wireGuardKey: String { "\(self.pki)/wireguard.key" }
+    /// The API servers that a worker knew last.
+    package var apiServers: SavedLines { SavedLines(path: "\(self.dataDirectory)/api-servers") }
+    /// The pod CIDRs that the node had last.
+    package var podRanges: SavedLines { SavedLines(path: "\(self.dataDirectory)/pod-cidrs") }
+    /// The other members that a control plane's store knew last, each as its name and its client URL.
+    package var otherMembers: SavedLines { SavedLines(path: "\(self.dataDirectory)/store-members") }
+    /// The members that `otherMembers` lists. It reads that file.
+    package var peers: [KnownMember] { Self.peers(in: self.otherMembers.lines) }
+    /// The proxy variables that a start in the background has seen.
+    package var proxyVariables: SavedLines { SavedLines(path: "\(self.dataDirectory)/proxy") }
+    /// The users' kubeconfigs that have this cluster's context, each as user ID, group ID and path.
+    package var userKubeconfigs: SavedLines { SavedLines(path: "\(self.dataDirectory)/user-kubeconfigs") }
+    /// The `HostPathRecord`.
+    package var hostPaths: SavedLines { SavedLines(path: "\(self.dataDirectory)/host-paths") }
+    /// The time of the last backup, in seconds since the epoch, and its path.
+    package var lastBackup: SavedLines { SavedLines(path: "\(self.dataDirectory)/last-backup") }
+    /// The beginning of the paths of the `ComponentRecord`s.
+    package var health: String { "\(self.stateDirectory)/health" }
+    /// The `StuckPodRecord`.
+    var stuckPods: SavedLines { SavedLines(path: "\(self.stateDirectory)/stuck-pods") }
+    /// The `PublicationRecord` of a cluster of local nodes.
+    package var publishedPorts: String { "\(self.stateDirectory)/published-ports.json" }
+    /// The ports of the load balancers that a node of a named cluster serves.
+    package var balancerPorts: SavedLines { SavedLines(path: self.publishedPorts + ".load-balancers") }
+    /// The name and the addresses of the host of local nodes, for their API servers' certificates.
+    package var hostNames: SavedLines { Self.hostNames(in: self.dataDirectory) }
+    /// The program and the backup that an upgrade can go back to.
+    package var beforeUpgrade: String { "\(self.dataDirectory)/before-upgrade" }
+    /// True if the machine holds a member of the store.
+    package var hasStore: Bool { Files.exists("\(self.store)/identity") }
+    /// The CNI plugins' own state: the IP address allocations.
+    package var networkState: String { "\(self.stateDirectory)/cni" }
+    /// The socket at which the kubelet is told of a shutdown.
+    package var shutdownSocket: String { "\(self.stateDirectory)/shutdown/s" }
+    /// The runtime's socket.
+    package var runtimeSocket: String { "\(self.stateDirectory)/runtime.sock" }
+    /// The PID file, which the cluster's process holds locked.
+    package var pidFile: String { "\(self.stateDirectory)/martlet.pid" }
+    /// True for the machine's usual node. Further clusters and local nodes have their logs in their state directories.
+    package var isUsualNode: Bool { self.stateDirectory == Self.defaultStateDirectory }
+    /// The log of a node that systemd does not run.
+    package var logFile: String { "\(self.isUsualNode ? Self.logDirectory : self.stateDirectory)/martlet.log" }
+    /// The `LogLevelFile` of the running node.
+    package var logLevel: String { "\(self.stateDirectory)/log-level" }
+    /// The systemd unit that last ran the node.
+    package var journalUnit: SavedLines { SavedLines(path: "\(self.dataDirectory)/journal-unit") }
+    /// The kernel's settings as they were before the cluster.
+    package var kernelSettings: String { "\(self.stateDirectory)/kernel-settings" }
+    /// The logs of pods, or a link to them.
+    package var podLogs: String { "\(self.dataDirectory)/logs" }
+    /// The crash reports.
+    package var crashes: String { "\(self.dataDirectory)/crashes" }
+    /// The API server's audit log.
+    package var auditLog: String { "\(self.dataDirectory)/audit/audit.log" }
+
+    /// The name of the EncryptionConfiguration in `pki`.
+    package static let encryptionName = "encryption.yaml"
+
+    /// Returns the `pki` of a data directory.
+    package static func pki(in directory: String) -> String { "\(directory)/pki" }
+
+    /// Returns the copy of the shared keys in a `pki` directory.
+    package static func spareKeys(of pki: String) -> CheckedFile { CheckedFile(path: pki + ".spare") }
+
+    /// Returns the `volumes` of a data directory.
+    package static func volumes(in directory: String) -> String { "\(directory)/volumes" }
+
+    /// Returns the `hostNames` of a data directory.
+    package static func hostNames(in directory: String) -> SavedLines { SavedLines(path: "\(directory)/host-names") }
+}

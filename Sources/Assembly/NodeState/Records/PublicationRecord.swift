@@ -1,0 +1,61 @@
+package import Logging
+internal import Logs
+package import Reporting
+internal import Runtime
+internal import Supervision
+
+/// The ports of the host that lead to local nodes or into a `PrivateNetwork`, as recorded for the commands.
+package struct PublicationRecord: Codable, Equatable, Sendable {
+    /// One port.
+    package struct Entry: Codable, Equatable, Sendable {
+        package var mapping: PublishedPort
+        /// The reason why the host does not listen there; nil if it does.
+        package var failure: String?
+
+        package init(mapping: PublishedPort, failure: String? = nil) {
+            self.mapping = mapping
+            self.failure = failure
+        }
+    }
+
+    /// The `LocalCluster.shapeSettings` that the keeper follows.
+    package var flags: [String: String]
+    package var entries: [Entry]
+
+    package init(flags: [String: String], entries: [Entry]) {
+        self.flags = flags
+        self.entries = entries
+    }
+
+    /// Returns the record of the keeper or the node that runs; nil if there is none.
+    package static func read(_ layout: ClusterLayout) -> PublicationRecord? {
+        guard ProcessLock.holder(path: layout.pidFile) != nil else { return nil }
+        return try? JSONFile.read(PublicationRecord.self, at: layout.publishedPorts)
+    }
+
+    /// Reports the outcome of one pass.
+    package static func log(_ entries: [Entry], to logger: Logger) {
+        for entry in entries {
+            if let failure = entry.failure {
+                logger.failed(to: "publish a port", "\(entry.mapping)", cause: failure)
+            } else {
+                logger.succeeded(to: "publish a port", "\(entry.mapping)")
+            }
+        }
+    }
+
+    /// The ports at which the host listens.
+    package var open: [PublishedPort] { self.entries.filter { $0.failure == nil }.map(\.mapping) }
+
+    package var findings: [Finding] {
+        self.entries.filter { $0.failure != nil }.map { entry in
+            Finding(
+                .portUnpublished,
+                "the nodes' port \(entry.mapping.nodePort) is not published at \(entry.mapping.place)",
+                cause: entry.failure,
+                remedy:
+                    "free that port, or add another to `martlet up --publish`, as HOST_PORT:\(entry.mapping.nodePort)"
+            )
+        }
+    }
+}

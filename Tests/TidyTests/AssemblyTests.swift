@@ -1,0 +1,28 @@
+import Testing
+
+/// The size of the targets in `Sources/Assembly`, and the direction of their dependencies.
+struct AssemblyTests {
+    private static let linesMax = 7000
+    private static let files = SourceTree.sources.filter { $0.path.hasPrefix("Sources/Assembly/") }
+
+    /// `CommandLineTool` is exempt, since it has all of kubectl's commands.
+    @Test func targetsAreSmall() throws {
+        let sizes = Dictionary(Self.files.map { ($0.target, $0.lines.count) }, uniquingKeysWith: +)
+        try #require(sizes["Node", default: 0] > 1000)
+        #expect(sizes.filter { $0.value > Self.linesMax && $0.key != "CommandLineTool" } == [:])
+    }
+
+    /// With a re-export, a file could use a target that its imports do not name.
+    @Test func noTargetReexportsAnother() {
+        let targets = Set(Self.files.map { Substring($0.target) })
+        let found = Self.files.filter { file in
+            file.lines.contains { $0.hasPrefix("@_exported") && !targets.isDisjoint(with: $0.split(separator: " ")) }
+        }
+        #expect(found.map(\.path) == [])
+    }
+
+    @Test func theFoldersOfNodeNameOnlyTypesOfThoseBefore() throws {
+        let folders = ["Operations", "Directories", "Backups", "Network", "Cluster", "Running", "Components"]
+        #expect(try SourceTree.upwardReferences(in: "Sources/Assembly/Node", folders: folders) == [])
+    }
+}
