@@ -25,20 +25,20 @@ struct SupervisorTests {
     }
 
     @Test func aCrashIsAnnouncedUntilThatSucceeds() async throws {
-        let board = try ProcessBoard()
-        board.crashes.write(["first"])
-        await #expect(throws: Failure.self) { try await board.announceCrashes { _ in throw Failure() } }
+        let processTable = try ProcessTable()
+        processTable.crashes.write(["first"])
+        await #expect(throws: Failure.self) { try await processTable.announceCrashes { _ in throw Failure() } }
         var announced: [String] = []
-        try await board.announceCrashes { announced.append($0) }
-        board.crashes.write(["first", "second"])
-        try await board.announceCrashes { announced.append($0) }
+        try await processTable.announceCrashes { announced.append($0) }
+        processTable.crashes.write(["first", "second"])
+        try await processTable.announceCrashes { announced.append($0) }
         #expect(announced == ["first", "second"])
     }
 
     @Test(arguments: [true, false])
     func aComponentThatEndsStartsAnew(byError: Bool) async throws {
-        let board = try ProcessBoard()
-        let supervisor = Supervisor(sharing: (board, .node))
+        let processTable = try ProcessTable()
+        let supervisor = Supervisor(sharing: (processTable, .node))
         supervisor.didStart()
         let starts = Starts()
         let (restarted, restart) = AsyncStream.makeStream(of: Int.self)
@@ -54,7 +54,7 @@ struct SupervisorTests {
         }
         #expect(await restarted.first { _ in true } == 2)
         // It has only just begun again.
-        let health = board.health(now: SystemWallClock().steady())
+        let health = processTable.health(now: SystemWallClock().steady())
         #expect(health.map(\.name) == ["controllers-process", "dns", "node-process"])
         #expect(health.map(\.failure) == [nil, byError ? "Failure()" : "dns ended by itself", nil])
         run.cancel()

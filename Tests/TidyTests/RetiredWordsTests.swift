@@ -32,7 +32,9 @@ struct RetiredWordsTests {
     ]
 
     /// TEMPORARY: the folders whose names have not been changed yet. Delete this list once they have.
-    private static let exempt = ["Sources/Assembly/", "Tests/ClusterTests/", "Tests/CommandLineToolTests/"]
+    private static let exempt = [
+        "Sources/Assembly/CommandLineTool/", "Sources/Assembly/Benchmarks/", "Tests/CommandLineToolTests/",
+    ]
 
     @Test func namesUseTheFieldsWords() {
         let files = (SourceTree.sources + SourceTree.examples + SourceTree.tests).filter {

@@ -30,11 +30,11 @@ package struct BackupArchive {
 
     /// Prints what is wrong with a backup that an earlier version has let pass. It may be the only one that is left.
     /// - Parameter replacesNode: true to throw instead if the restored node could not start.
-    package func warnOfFaults(on console: Console, replacesNode: Bool) async throws {
-        if replacesNode, let fault = await self.keys.fault() {
-            throw BootstrapError(.file, "the backup is unusable: \(fault). Use an earlier one. Nothing was changed")
+    package func warnOfDefects(on console: Console, replacesNode: Bool) async throws {
+        if replacesNode, let defect = await self.keys.defect() {
+            throw BootstrapError(.file, "the backup is unusable: \(defect). Use an earlier one. Nothing was changed")
         }
         if let warning = self.file.keyWarning { console.line(warning) }
-        for fault in await self.file.faults() { console.line("Warning: the backup is incomplete: \(fault).") }
+        for defect in await self.file.defects() { console.line("Warning: the backup is incomplete: \(defect).") }
     }
 }

@@ -39,7 +39,7 @@ package struct BackupFile {
     /// The keys and the store's revision; nil in the backup of a worker.
     package let cluster: (keys: SharedKeys, revision: Int64)?
     /// The reason why volumes that the backup lists cannot be restored from it; nil if all can.
-    let volumeFault: String?
+    let volumeDefect: String?
     /// The items that can be restored, by their paths in the volumes' archive.
     private let items: [String]
     package let path: String
@@ -69,9 +69,9 @@ package struct BackupFile {
         let items = listed.filter { parts.isSuperset(of: ["\($0)/\(Self.dataName)", "\($0)/\(Self.recordName)"]) }
         let lacking = listed.subtracting(items).sorted()
         if case .failure(let error) = found {
-            self.volumeFault = "its volumes cannot be read: \(error)"
+            self.volumeDefect = "its volumes cannot be read: \(error)"
         } else {
-            self.volumeFault = lacking.isEmpty ? nil : "it lacks the data of \(lacking.abridged)"
+            self.volumeDefect = lacking.isEmpty ? nil : "it lacks the data of \(lacking.abridged)"
         }
         let record = NodeRecord(text: texts[Self.flagsName] ?? "")
         self.cluster = record.role == .worker ? nil : (try Self.keys(in: texts), try revision())
@@ -99,7 +99,9 @@ package struct BackupFile {
     package var keyWarning: String? { self.key?.warning(about: self.path).map { "Warning: \($0)." } }
 
     /// Returns all that would be lost if a node depended on this backup, although its sums are right.
-    package func faults() async -> [String] { [await self.cluster?.keys.fault(), self.volumeFault].compactMap(\.self) }
+    package func defects() async -> [String] {
+        [await self.cluster?.keys.defect(), self.volumeDefect].compactMap(\.self)
+    }
 
     // MARK: Volumes
 

@@ -72,7 +72,7 @@ package struct BackupScheduler: Sendable {
             try Task.checkCancellation()
             self.logger.failed(to: "run --backup-command", cause: error, level: .error, logAfter: .zero)
             let what = "--backup-command fails, so the newest backup is only in \(self.schedule.directory)"
-            let remedy = "mend the command or its destination; Martlet tries again every minute"
+            let remedy = "fix the command or its destination; Martlet tries again every minute"
             self.report(
                 Finding(.backupCommandFailed, what, cause: "\(error)", remedy: remedy),
                 as: .backupCommandFailed
@@ -106,13 +106,13 @@ package struct BackupScheduler: Sendable {
         if let keyFile = self.schedule.keyFile { arguments += ["--key-file", keyFile] }
         let outcome = try await withTimeLimit(
             .seconds(self.secondsMax),
-            complaint: "it has not ended within \(self.secondsMax) s"
+            message: "it has not ended within \(self.secondsMax) s"
         ) { [arguments] in
             try await self.program.outcome(arguments, outputBytesMax: 4 << 20)
         }
         guard outcome.status == 0 else {
-            let complaint = Self.complaint(outcome)
-            throw BootstrapError(.process, BootstrapError.message(in: complaint) ?? complaint)
+            let errorText = Self.errorText(outcome)
+            throw BootstrapError(.process, BootstrapError.message(in: errorText) ?? errorText)
         }
         let lines = String(decoding: outcome.output, as: UTF8.self).split(separator: "\n")
         self.report(warnings: lines.filter { $0.hasPrefix(BackupSchedule.warningPrefix) })
@@ -164,13 +164,13 @@ package struct BackupScheduler: Sendable {
         let outcome = try await Program.required("timeout").outcome(["-k", "10", "\(seconds)"] + shell)
         guard outcome.status == 0 else {
             let hint = outcome.status == Self.timedOutStatus ? "; its time limit is \(seconds) seconds" : ""
-            throw BootstrapError(.process, Self.complaint(outcome) + hint)
+            throw BootstrapError(.process, Self.errorText(outcome) + hint)
         }
         try await BlockingWork.run(Self.threads) { try record.write([newest]) }
     }
 
     /// Returns a program's status and the last lines of its errors, which is where programs say why they give up.
-    private static func complaint(_ outcome: Child.Outcome) -> String {
+    private static func errorText(_ outcome: Child.Outcome) -> String {
         let lines = String(decoding: outcome.errors.suffix(2000), as: UTF8.self).split(separator: "\n").suffix(5)
         return "exit status \(outcome.status)" + (lines.isEmpty ? "" : ": " + lines.joined(separator: "; "))
     }
@@ -181,11 +181,11 @@ extension BackupSchedule {
     /// longer has. The node starts in any case, since the cluster can run without backups.
     package static func reviewAtStart(for options: ClusterOptions, console: Console) {
         if options.backupSchedule == nil { FindingRecord(ClusterLayout(options), .backup).write([]) }
-        for line in Self.remarks(on: options) { console.line(line) }
+        for line in Self.notes(on: options) { console.line(line) }
     }
 
     /// Returns a line for each reason why the settings would not give the backups that they seem to ask for.
-    package static func remarks(on options: ClusterOptions) -> [String] {
+    package static func notes(on options: ClusterOptions) -> [String] {
         guard let schedule = options.backupSchedule else {
             guard options.backups.directory != nil else { return [] }
             return ["Note: a worker has only volumes to back up, and does that with --backup-volumes true."]
@@ -194,7 +194,7 @@ extension BackupSchedule {
             _ = try schedule.keyFile.map(BackupKey.encrypting)
             return []
         } catch {
-            return ["\(Self.warningPrefix)scheduled backups fail until --backup-key-file is mended: \(error)"]
+            return ["\(Self.warningPrefix)scheduled backups fail until --backup-key-file is fixed: \(error)"]
         }
     }
 }

@@ -27,9 +27,9 @@ package struct BackupVerification {
             let remedy = "name a directory with room for the store in TMPDIR"
             throw BootstrapError(.file, "\(CurrentProcess.temporaryDirectory) is full: \(remedy)")
         }
-        let faults = await file.faults()
-        guard faults.isEmpty else {
-            throw BootstrapError(.file, "\(self.path) is incomplete: \(faults.joined(separator: "; "))")
+        let defects = await file.defects()
+        guard defects.isEmpty else {
+            throw BootstrapError(.file, "\(self.path) is incomplete: \(defects.joined(separator: "; "))")
         }
         let verdict = "\(self.path) is sound, and holds \(file.summary(countsNoVolumes: true))"
         return [file.keyWarning, verdict].compactMap(\.self).joined(separator: "\n")

@@ -72,8 +72,8 @@ package struct BackupWriter {
         let copy = self.store == nil ? nil : try Descriptor(path: snapshotPath, [.writeOnly, .truncate])
         let key = self.key == nil ? nil : BackupKey(fileKey: fileKey)
         let file = try BackupFile(path: partial, key: key, snapshot: copy)
-        if let fault = await file.faults().first {
-            throw BootstrapError(.file, "no backup was saved, because it could not be restored: \(fault)")
+        if let defect = await file.defects().first {
+            throw BootstrapError(.file, "no backup was saved, because it could not be restored: \(defect)")
         }
         try willAppear(file, output.size())
         try Files.rename(partial, to: path)
@@ -160,14 +160,14 @@ package struct BackupWriter {
         var names = ""
         for (id, path, name) in items {
             // The driver deletes the record first, so the data were whole if it is there after them.
-            guard let remarks = try packer.add("\(path)/\(BackupFile.dataName)", as: "\(name)/\(BackupFile.dataName)"),
+            guard let notes = try packer.add("\(path)/\(BackupFile.dataName)", as: "\(name)/\(BackupFile.dataName)"),
                 try packer.add("\(path)/\(BackupFile.recordName)", as: "\(name)/\(BackupFile.recordName)") != nil
             else {
                 warnings.append("the volume \(id) is not in it, because it has been deleted or moved")
                 continue
             }
             names += "\(name)\n"
-            warnings += TreePacker.Warning.allCases.filter(remarks.contains).map { "the volume \(id) \(Self.text($0))" }
+            warnings += TreePacker.Warning.allCases.filter(notes.contains).map { "the volume \(id) \(Self.text($0))" }
         }
         try packer.finish()
         try flush()
@@ -175,8 +175,8 @@ package struct BackupWriter {
         return warnings
     }
 
-    private static func text(_ remark: TreePacker.Warning) -> String {
-        switch remark {
+    private static func text(_ note: TreePacker.Warning) -> String {
+        switch note {
         case .longPaths: "has paths of 4000 bytes or more, which were left out"
         case .hugeFiles: "has files of more than 1 PiB, which were left out"
         case .manyAttributes: "has files with more than 512 KiB of extended attributes, of which some were left out"

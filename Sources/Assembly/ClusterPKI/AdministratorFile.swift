@@ -38,10 +38,10 @@ package struct AdministratorFile: Sendable {
 
     /// Writes the file for the API server on this machine, unless it is up to date. Contexts and other entries that
     /// somebody else has added are kept.
-    package func write(port: Int, authorityPEM: String, pair: KeyPair) throws {
+    package func write(port: Int, caPEM: String, pair: KeyPair) throws {
         let own = Kubeconfig(
             clusterName: Self.clusterName,
-            cluster: .init(server: "https://127.0.0.1:\(port)", caPEM: authorityPEM),
+            cluster: .init(server: "https://127.0.0.1:\(port)", caPEM: caPEM),
             userName: Self.userName,
             user: .init(clientCertificatePEM: pair.certificatePEM, clientKeyPEM: pair.privateKeyPEM)
         )

@@ -13,7 +13,7 @@ extension ClusterIdentity {
         ClientConfiguration(
             component,
             showing: self.certificate(component),
-            authorityPEM: self.authority.certificatePEM,
+            caPEM: self.authority.certificatePEM,
             port: self.options.apiServer.port
         )
     }
@@ -30,11 +30,11 @@ extension ClusterIdentity {
         let bundle = self.authority.certificatePEM
         let pair = self.certificate(.administrator).pair
         guard PrivilegedHelper.current == nil else {
-            try DeputyTask.saveKubeconfig.run(with: [bundle, pair.certificatePEM, pair.privateKeyPEM])
+            try PrivilegedTask.saveKubeconfig.run(with: [bundle, pair.certificatePEM, pair.privateKeyPEM])
             return
         }
         try AdministratorFile(path: self.options.kubeconfig)
-            .write(port: self.options.apiServer.port, authorityPEM: bundle, pair: pair)
+            .write(port: self.options.apiServer.port, caPEM: bundle, pair: pair)
     }
 
     /// Does the same for the running node, and records a failure for `martlet status`.

@@ -56,7 +56,7 @@ package struct ClusterIdentity: Sendable {
         ProcessCredentials(
             version: HashName.sha256(self.loaded.texts.map { $0 ?? "" }.joined(separator: "\n")),
             generation: self.generationInForce,
-            authorityPEM: self.authority.certificatePEM,
+            caPEM: self.authority.certificatePEM,
             authorityKeyPEM: role == .controllers ? self.authority.privateKeyPEM : "",
             pairs: role.certificates.map { self.certificate($0).pair }
         )

@@ -14,12 +14,12 @@ package struct JoinObjects: Sendable {
 
     let options: ClusterOptions
     let endpoint: ControlPlaneEndpoint
-    let authorityPEM: String
+    let caPEM: String
 
-    package init(options: ClusterOptions, endpoint: ControlPlaneEndpoint, authorityPEM: String) {
+    package init(options: ClusterOptions, endpoint: ControlPlaneEndpoint, caPEM: String) {
         self.options = options
         self.endpoint = endpoint
-        self.authorityPEM = authorityPEM
+        self.caPEM = caPEM
     }
 
     /// Returns the objects. cluster-info comes last, so that all others exist by the time a node can verify it.
@@ -56,8 +56,8 @@ package struct JoinObjects: Sendable {
 
     private func configMaps() throws -> [CoreV1.ConfigMap] {
         var kubeconfig = Kubeconfig()
-        kubeconfig.clusters[""] = .init(server: self.endpoint.url, caPEM: self.authorityPEM)
-        let shared = SharedConfiguration(self.options, authorityPEM: self.authorityPEM).data
+        kubeconfig.clusters[""] = .init(server: self.endpoint.url, caPEM: self.caPEM)
+        let shared = SharedConfiguration(self.options, caPEM: self.caPEM).data
         let info = BootstrapSigner.clusterInfo
         return [
             (Self.metadata(SharedConfiguration.key.name, in: "kube-system"), shared),

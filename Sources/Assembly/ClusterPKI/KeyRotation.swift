@@ -228,7 +228,7 @@ package struct KeyRotation: Sendable {
         wanted.binaryData = try keys.sealed(with: key)
         try await self.withClient { [wanted, generation = keys.generation] client in
             try await UploadedCertificates.delete(client)
-            let kept = try await ObjectKeeper(client: client).keep(wanted) { found in
+            let kept = try await ObjectReconciler(client: client).keep(wanted) { found in
                 guard SharedKeys(found, sealedWith: key)?.generation ?? 0 < generation else { return found }
                 var next = found
                 next.binaryData = wanted.binaryData
@@ -254,7 +254,7 @@ package struct KeyRotation: Sendable {
             }
             let keys = try SharedKeys(directory: directory)
             let wanted = [
-                Self.bundleAnnotation: HashName.sha256(keys.authorityPEM),
+                Self.bundleAnnotation: HashName.sha256(keys.caPEM),
                 Self.generationAnnotation: "\(keys.generation)",
             ]
             let behind = try await self.withClient { try await $0.list(CoreV1.Node.self).items }.filter { node in

@@ -65,7 +65,7 @@ package struct SharedKeys: Hashable, Sendable {
     }
 
     /// The cluster CA's bundle.
-    package var authorityPEM: String { self.files["ca.crt"] ?? "" }
+    package var caPEM: String { self.files["ca.crt"] ?? "" }
 
     /// True if a `pki/` directory belongs to the same cluster. It compares the front proxy's CA key, the only key that
     /// is never rotated.

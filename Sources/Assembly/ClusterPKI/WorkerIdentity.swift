@@ -27,29 +27,28 @@ package struct WorkerIdentity: Sendable {
     /// TLS bootstrap: trades the token for a client certificate. The token does not stay on the machine.
     ///
     /// A valid certificate from an earlier join is kept, since the token would not get one for a name that is taken.
-    package func bootstrap(at endpoint: ControlPlaneEndpoint, token: BootstrapToken, authorityPEM: String) async throws
-    {
+    package func bootstrap(at endpoint: ControlPlaneEndpoint, token: BootstrapToken, caPEM: String) async throws {
         let path = "\(self.layout.pki)/bootstrap-kubelet.conf"
         try Files.makeRestricted(self.layout.pki)
         defer { try? Files.remove(path) }
-        let cluster = Kubeconfig.Cluster(server: endpoint.url, caPEM: authorityPEM)
-        if self.hasValidCertificate(from: authorityPEM) {
+        let cluster = Kubeconfig.Cluster(server: endpoint.url, caPEM: caPEM)
+        if self.hasValidCertificate(from: caPEM) {
             var user = Kubeconfig.User()
             user.clientCertificatePath = self.clientCertificatePath
             user.clientKeyPath = self.clientCertificatePath
             let kubeconfig = Kubeconfig(clusterName: "martlet", cluster: cluster, userName: "node", user: user)
-            return try self.write(kubeconfig, trusting: authorityPEM)
+            return try self.write(kubeconfig, trusting: caPEM)
         }
         try Kubeconfig(clusterName: "martlet", cluster: cluster, userName: "bootstrap", user: .init(token: token.text))
             .write(to: path)
-        try self.write(try await self.requestClientCertificate(with: path), trusting: authorityPEM)
+        try self.write(try await self.requestClientCertificate(with: path), trusting: caPEM)
     }
 
     /// True if the node has a client certificate for its name that is valid now and signed by a CA of the bundle.
-    private func hasValidCertificate(from authorityPEM: String) -> Bool {
+    private func hasValidCertificate(from caPEM: String) -> Bool {
         guard let pair = KeyPair(combinedFile: self.clientCertificatePath), let certificate = pair.certificate
         else { return false }
-        let authorities = (try? PublicKeyPin.all(in: authorityPEM)) ?? []
+        let authorities = (try? PublicKeyPin.all(in: caPEM)) ?? []
         return certificate.commonName == "system:node:\(self.options.nodeName)"
             && certificate.isValid(at: SystemWallClock().now())
             && authorities.contains { $0.hasSigned(pair.certificatePEM) }
@@ -67,7 +66,7 @@ package struct WorkerIdentity: Sendable {
     }
 
     /// The CA bundle of the cluster that this machine has joined as a worker, even if its certificate is gone.
-    package var knownAuthorityPEM: String? { self.kubeconfig?.clusters.values.first?.caPEM }
+    package var knownCAPEM: String? { self.kubeconfig?.clusters.values.first?.caPEM }
 
     /// Puts back a kubeconfig that is lost or damaged.
     package func repair() throws {
@@ -89,8 +88,8 @@ package struct WorkerIdentity: Sendable {
     package func checkedAuthority(now: Instant) throws -> String {
         guard let connection = try? self.kubeconfig?.connection(directory: self.layout.pki),
             let pair = connection.clientKeyPair, let certificate = pair.certificate,
-            let authorityPEM = connection.caPEM,
-            let authorities = try? PublicKeyPin.all(in: authorityPEM), !authorities.isEmpty,
+            let caPEM = connection.caPEM,
+            let authorities = try? PublicKeyPin.all(in: caPEM), !authorities.isEmpty,
             // A cluster of kubeadm may have another CA for clients.
             self.options.isInKubeadmCluster || authorities.contains(where: { $0.hasSigned(pair.certificatePEM) })
         else {
@@ -99,7 +98,7 @@ package struct WorkerIdentity: Sendable {
             let what = "this node has no client certificate"
             throw BootstrapError(.notReady, Finding(.credentialsInvalid, what, cause: cause, steps: steps))
         }
-        if certificate.isValid(at: now) { return authorityPEM }
+        if certificate.isValid(at: now) { return caPEM }
         let times = [certificate.notBefore, certificate.notAfter, now].map {
             TimeText.encode(seconds: $0.secondsSinceEpoch)
         }
@@ -122,13 +121,13 @@ package struct WorkerIdentity: Sendable {
     }
 
     /// Puts another CA bundle into the kubeconfig.
-    package func trust(_ authorityPEM: String) throws {
-        try self.write(Kubeconfig(path: self.layout.kubeletKubeconfig), trusting: authorityPEM)
+    package func trust(_ caPEM: String) throws {
+        try self.write(Kubeconfig(path: self.layout.kubeletKubeconfig), trusting: caPEM)
     }
 
     /// Returns the paths of the certificates that were not signed by the current signer, the bundle's first CA.
-    package func outdatedCertificates(notSignedBy authorityPEM: String) -> [String] {
-        guard !self.options.isInKubeadmCluster, let signer = try? PublicKeyPin.all(in: authorityPEM).first else {
+    package func outdatedCertificates(notSignedBy caPEM: String) -> [String] {
+        guard !self.options.isInKubeadmCluster, let signer = try? PublicKeyPin.all(in: caPEM).first else {
             return []
         }
         return [self.clientCertificatePath, self.serverCertificatePath].filter { path in
@@ -137,8 +136,8 @@ package struct WorkerIdentity: Sendable {
     }
 
     /// Replaces the outdated certificates. The kubelet requests a serving certificate itself when it finds none.
-    package func renewCertificates(notSignedBy authorityPEM: String) async throws {
-        let outdated = self.outdatedCertificates(notSignedBy: authorityPEM)
+    package func renewCertificates(notSignedBy caPEM: String) async throws {
+        let outdated = self.outdatedCertificates(notSignedBy: caPEM)
         if outdated.contains(self.serverCertificatePath) { try Files.remove(self.serverCertificatePath) }
         guard outdated.contains(self.clientCertificatePath) else { return }
         _ = try await self.requestClientCertificate(with: self.layout.kubeletKubeconfig)
@@ -158,9 +157,9 @@ package struct WorkerIdentity: Sendable {
     }
 
     /// Writes the kubelet's kubeconfig, with the node's balancer as its server.
-    private func write(_ kubeconfig: Kubeconfig, trusting authorityPEM: String) throws {
+    private func write(_ kubeconfig: Kubeconfig, trusting caPEM: String) throws {
         let server = "https://127.0.0.1:\(self.options.apiServer.port)"
-        var cluster = Kubeconfig.Cluster(server: server, caPEM: authorityPEM)
+        var cluster = Kubeconfig.Cluster(server: server, caPEM: caPEM)
         // This name is in the certificate of every API server.
         cluster.tlsServerName = "kubernetes"
         var kubeconfig = kubeconfig

@@ -10,16 +10,16 @@ package struct DesiredObject: Sendable {
     /// The name of the object in the log.
     package let name: String
     /// Asks for the informers that `keep` reads, before they run.
-    package let watch: @Sendable (ObjectKeeper) throws -> Void
+    package let watch: @Sendable (ObjectReconciler) throws -> Void
     /// Makes one pass.
-    package let keep: @Sendable (ObjectKeeper) async throws -> Void
+    package let keep: @Sendable (ObjectReconciler) async throws -> Void
     /// False if every control plane keeps it, and not only the store's leader.
     package private(set) var needsLeader = true
 
     package init(
         name: String,
-        watch: @escaping @Sendable (ObjectKeeper) throws -> Void,
-        keep: @escaping @Sendable (ObjectKeeper) async throws -> Void
+        watch: @escaping @Sendable (ObjectReconciler) throws -> Void,
+        keep: @escaping @Sendable (ObjectReconciler) async throws -> Void
     ) {
         self.name = name
         self.watch = watch
@@ -39,7 +39,7 @@ extension DesiredObject {
     /// - Parameter correct: returns what an existing object should be, or nil if it must be deleted and made again.
     package init<T: BuiltInObject>(
         _ wanted: T,
-        scope: ObjectKeeper.WatchScope = .object,
+        scope: ObjectReconciler.WatchScope = .object,
         correct: @escaping @Sendable (_ found: T) -> T?
     ) {
         self.init(name: wanted.objectMeta.name) {
@@ -51,10 +51,10 @@ extension DesiredObject {
 
     /// Keeps several objects, each only once those before it are right.
     package init(name: String, inOrder objects: [DesiredObject]) {
-        self.init(name: name) { keeper in
-            for object in objects { try object.watch(keeper) }
-        } keep: { keeper in
-            for object in objects { try await object.keep(keeper) }
+        self.init(name: name) { reconciler in
+            for object in objects { try object.watch(reconciler) }
+        } keep: { reconciler in
+            for object in objects { try await object.keep(reconciler) }
         }
     }
 
@@ -66,17 +66,17 @@ extension DesiredObject {
         let key = ObjectKey(name: name)
         return DesiredObject(name: name) {
             _ = try $0.cache(of: T.self, key)
-        } keep: { keeper in
-            guard try keeper.cache(of: T.self, key)?.get(key) == nil else { return }
-            let all = try await keeper.client.list(T.self).items
-            if !all.contains(where: { $0.objectMeta.name == name }) { try await keeper.client.create(make(all)) }
+        } keep: { reconciler in
+            guard try reconciler.cache(of: T.self, key)?.get(key) == nil else { return }
+            let all = try await reconciler.client.list(T.self).items
+            if !all.contains(where: { $0.objectMeta.name == name }) { try await reconciler.client.create(make(all)) }
         }
     }
 }
 
 /// The client and the informers with which `DesiredObject`s are kept. An object that is correct in a cache needs no
 /// request to the API server.
-package struct ObjectKeeper: Sendable {
+package struct ObjectReconciler: Sendable {
     /// The objects that one informer watches.
     package enum WatchScope: Sendable {
         case object

@@ -54,7 +54,7 @@ package struct VolumeList: Encodable {
                 generation: placed.copy.generation,
                 sizeBytes: placed.copy.usedBytes ?? 0,
                 ageSeconds: placed.copy.changed > 0 ? max(0, report.now - placed.copy.changed) : nil,
-                command: placed.copy.hasData && !report.isCurrent(placed) ? report.revival(of: placed).command : nil
+                command: placed.copy.hasData && !report.isCurrent(placed) ? report.recovery(of: placed).command : nil
             )
         }
     }

@@ -9,14 +9,14 @@ internal import Scheduler
 /// which no container runs.
 package struct SimulatedCluster: Sendable {
     private let nodeCount: Int
-    private let authorityPEM: String
+    private let caPEM: String
     private let features: FeatureGates
     private let logger: Logger
 
-    /// - Parameter authorityPEM: the API server's CA, which is published in each namespace.
-    package init(nodeCount: Int, authorityPEM: String, features: FeatureGates, logger: Logger) {
+    /// - Parameter caPEM: the API server's CA, which is published in each namespace.
+    package init(nodeCount: Int, caPEM: String, features: FeatureGates, logger: Logger) {
         self.nodeCount = nodeCount
-        self.authorityPEM = authorityPEM
+        self.caPEM = caPEM
         self.features = features
         self.logger = logger
     }
@@ -39,7 +39,7 @@ package struct SimulatedCluster: Sendable {
     private func runControllers(_ client: KubernetesClient) async throws {
         var configuration = ControllerManager.Configuration(
             client: client,
-            rootCAPEM: self.authorityPEM,
+            rootCAPEM: self.caPEM,
             seed: .random(in: 0...UInt64.max),
             logger: self.logger
         )

@@ -8,10 +8,10 @@ internal import Transport
 extension ClusterOptions {
     /// True if the cluster is alive at its virtual IP or load balancer. A store that is restored or forced now would
     /// supersede the one that serves there, whose control planes would then stand down.
-    /// - Parameter authorityPEM: the cluster's CA.
-    package func isEndpointServed(trusting authorityPEM: String, logger: Logger) async -> Bool {
+    /// - Parameter caPEM: the cluster's CA.
+    package func isEndpointServed(trusting caPEM: String, logger: Logger) async -> Bool {
         guard let endpoint = self.endpoint, endpoint != self.ownEndpoint else { return false }
-        var tls = TLSClientConfiguration(trust: .authorities(pem: authorityPEM))
+        var tls = TLSClientConfiguration(trust: .authorities(pem: caPEM))
         tls.serverName = "kubernetes"
         guard
             let http = try? HTTPClient(
@@ -28,8 +28,8 @@ extension ClusterOptions {
 
     /// Throws if control planes that this one does not know serve its cluster, as after a restore on a new machine.
     package func checkHasNoSuccessor(logger: Logger) async throws {
-        let authorityPEM = try SharedKeys(directory: ClusterLayout(self).pki).authorityPEM
-        guard let endpoint = self.endpoint, await self.isEndpointServed(trusting: authorityPEM, logger: logger)
+        let caPEM = try SharedKeys(directory: ClusterLayout(self).pki).caPEM
+        guard let endpoint = self.endpoint, await self.isEndpointServed(trusting: caPEM, logger: logger)
         else { return }
         throw BootstrapError.rival(runningAt: "\(endpoint)", advice: BootstrapError.joiningAdvice)
     }

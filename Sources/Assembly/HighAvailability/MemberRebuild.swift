@@ -32,14 +32,14 @@ package struct MemberRebuild: Sendable {
     private var record: StoreRecord { StoreRecord(ClusterLayout(self.identity.options)) }
 
     /// Returns the member through which a rebuild is safe; nil if there is none. It does no I/O.
-    static func sponsor(among others: [SurveyedMember], clusterID: UInt64?) -> SurveyedMember? {
+    static func sponsor(among others: [MemberReport], clusterID: UInt64?) -> MemberReport? {
         let sound = others.filter { $0.isSound && !$0.isLearner && $0.clusterID == clusterID }
         let voters = others.count { !$0.isLearner } + 1
         return sound.count * 2 > voters ? sound.first(where: \.knowsLeader) : nil
     }
 
     /// The same, if the disk has room for the state as it arrives and as it is installed, beside the damaged store.
-    private func sponsor(among others: [SurveyedMember]) -> SurveyedMember? {
+    private func sponsor(among others: [MemberReport]) -> MemberReport? {
         guard let sponsor = Self.sponsor(among: others, clusterID: self.record.clusterID),
             let disk = try? LinuxSystemCalls().usage(ofFileSystemAt: ClusterLayout(self.identity.options).store),
             disk.availableBytes > StoreRoom.bytesMin
@@ -48,8 +48,8 @@ package struct MemberRebuild: Sendable {
         return room / 2 > UInt64(clamping: sponsor.sizeBytes ?? 0) ? sponsor : nil
     }
 
-    private func surveyOthers() async -> [SurveyedMember] {
-        await StoreMembership.surveyOthers(of: self.identity.options, logger: self.logger)
+    private func askOthers() async -> [MemberReport] {
+        await StoreMembership.askOthers(of: self.identity.options, logger: self.logger)
     }
 
     /// False if the store has no peers, or was rebuilt a short time ago.
@@ -64,7 +64,7 @@ package struct MemberRebuild: Sendable {
         guard self.isAllowed else { return false }
         let membership = try StoreMembership(self.identity.options, logger: self.logger)
         return try await becomesTrue(within: Self.timeout, every: .milliseconds(500), clock: self.clock) {
-            let sponsor = self.sponsor(among: await self.surveyOthers())
+            let sponsor = self.sponsor(among: await self.askOthers())
             guard let url = membership.others.first(where: { $0.name == sponsor?.name })?.url else { return false }
             self.logger.error(
                 "the store is damaged: setting it aside, and copying that of the other control planes",
@@ -81,16 +81,16 @@ package struct MemberRebuild: Sendable {
 
     /// Watches a running member, until the task is cancelled. While it has damaged values, it hands the leadership, and
     /// with that the virtual IP, to a sound member.
-    /// - Throws: `StoreFault` as soon as such a member can be rebuilt.
+    /// - Throws: `StoreFailure` as soon as such a member can be rebuilt.
     package func watch(_ member: StoreMember) async throws {
         while true {
             try await self.clock.tick(every: NodeContext.followInterval)
             if member.damagedKeys.isEmpty { continue }
-            let others = await self.surveyOthers()
+            let others = await self.askOthers()
             let sound = others.filter(\.isSound).map(\.name)
             await member.resign { sound.contains($0.name) }
             guard self.isAllowed, self.sponsor(among: others) != nil else { continue }
-            throw StoreFault.damaged("values in its state fail their checksums")
+            throw StoreFailure.damaged("values in its state fail their checksums")
         }
     }
 }

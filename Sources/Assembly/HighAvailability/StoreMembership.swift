@@ -72,23 +72,23 @@ package struct StoreMembership: Sendable {
     }
 
     /// Asks a member for its state.
-    package func survey(_ name: String, at urls: [String]) async -> SurveyedMember {
+    package func ask(_ name: String, at urls: [String]) async -> MemberReport {
         do {
-            return try await self.withClient(of: urls) { await SurveyedMember(name, $0, within: probeTimeLimit) }
+            return try await self.withClient(of: urls) { await MemberReport(name, $0, within: probeTimeLimit) }
         } catch {
-            return SurveyedMember(name: name, failure: "\(error)")
+            return MemberReport(name: name, failure: "\(error)")
         }
     }
 
     /// Asks the other members for their states, all at the same time. If this control plane's certificate is unusable,
     /// they count as silent: it must not take itself for the only one.
-    static func surveyOthers(of options: ClusterOptions, logger: Logger) async -> [SurveyedMember] {
+    static func askOthers(of options: ClusterOptions, logger: Logger) async -> [MemberReport] {
         let others = ClusterLayout(options).peers
         do {
             let membership = try StoreMembership(options, logger: logger)
-            return await others.mapAtOnce { await membership.survey($0.name, at: [$0.url]) }
+            return await others.mapAtOnce { await membership.ask($0.name, at: [$0.url]) }
         } catch {
-            return others.map { SurveyedMember(name: $0.name, failure: "\(error)") }
+            return others.map { MemberReport(name: $0.name, failure: "\(error)") }
         }
     }
 
@@ -196,7 +196,7 @@ package struct StoreMembership: Sendable {
     }
 }
 
-extension SurveyedMember {
+extension MemberReport {
     /// Asks the member that a client leads to.
     package init(_ name: String, _ client: EtcdStore, within limit: Duration) async {
         self.init(name: name)

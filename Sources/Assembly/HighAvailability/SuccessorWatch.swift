@@ -44,19 +44,19 @@ package struct SuccessorWatch {
     /// - Parameters:
     ///   - formerMembers: returns the control planes that have a Node, but no member.
     ///   - didLook: called after each look that has found no successor.
-    /// - Throws: `StoreFault` if there is a successor.
+    /// - Throws: `StoreFailure` if there is a successor.
     package mutating func run(clock: any WallClock, formerMembers: () -> [KnownMember], didLook: () -> Void)
         async throws
     {
         let record = FindingRecord(ClusterLayout(self.options), .predecessors)
         do {
             while true {
-                let rivals = await self.survey(self.others + formerMembers()).filter {
+                let rivals = await self.ask(self.others + formerMembers()).filter {
                     $0.failure == nil && $0.clusterID != self.member.clusterID
                 }
                 let revision = self.member.appliedRevision
                 if let successor = rivals.first(where: { $0.revision ?? 0 > revision }) {
-                    throw StoreFault.superseded(by: successor.name)
+                    throw StoreFailure.superseded(by: successor.name)
                 }
                 record.write(rivals.map { self.finding(ofPredecessor: $0.name) })
                 didLook()
@@ -69,7 +69,7 @@ package struct SuccessorWatch {
         }
     }
 
-    /// Throws `StoreFault` if a successor serves at the cluster's virtual IP or load balancer. The member must have a
+    /// Throws `StoreFailure` if a successor serves at the cluster's virtual IP or load balancer. The member must have a
     /// quorum, so that it is not merely behind, and must not serve yet, since it may then answer there itself.
     package func checkEndpoint() async throws {
         guard let endpoint = self.options.endpoint, endpoint != self.options.ownEndpoint, self.hasData else { return }
@@ -82,7 +82,7 @@ package struct SuccessorWatch {
             }
         }
         guard let revision = version.flatMap({ Int64($0) }) else { return }
-        if revision > self.member.appliedRevision + SuccessorRevision.gap { throw StoreFault.superseded(by: nil) }
+        if revision > self.member.appliedRevision + SuccessorRevision.gap { throw StoreFailure.superseded(by: nil) }
     }
 
     /// The other members. A member without data has only the list that its join saved.
@@ -95,13 +95,13 @@ package struct SuccessorWatch {
         member.clientURLs.first.map { (member.name, $0) }
     }
 
-    private mutating func survey(_ peers: [KnownMember]) async -> [SurveyedMember] {
+    private mutating func ask(_ peers: [KnownMember]) async -> [MemberReport] {
         for (_, url) in peers where self.clients[url] == nil {
             // A new connection gets the certificates as they are now.
             self.clients[url] = try? StoreMembership(self.options, logger: self.logger).client(of: [url], once: true)
         }
         let asked = peers.compactMap { peer in self.clients[peer.url].map { (peer: peer, client: $0) } }
-        let answers = await asked.mapAtOnce { await SurveyedMember($0.peer.name, $0.client, within: Self.timeLimit) }
+        let answers = await asked.mapAtOnce { await MemberReport($0.peer.name, $0.client, within: Self.timeLimit) }
         let working = Set(zip(asked, answers).filter { $1.failure == nil }.map(\.0.peer.url))
         for (url, client) in self.clients where !working.contains(url) {
             self.clients[url] = nil
@@ -115,7 +115,7 @@ package struct SuccessorWatch {
             .storeSuperseded,
             "\(name) still serves the store that this one has replaced, so the cluster exists twice",
             cause: "it has not reached this machine",
-            steps: Remedies(self.options).rejoin(name, through: self.options.nodeName).map { $0.only(if: .noTrial) }
+            steps: Remedies(self.options).rejoin(name, through: self.options.nodeName).map { $0.only(if: .noRehearsal) }
         )
     }
 }

@@ -32,7 +32,7 @@ package struct VirtualIPHolder {
             + "in a network that `ip address` shows"
     }
 
-    /// Runs until cancelled, and then gives the address up. The work itself is done by this process's deputy.
+    /// Runs until cancelled, and then gives the address up. The work itself is done by this process's helper.
     /// - Parameters:
     ///   - electionTimeout: the time for which the others wait for a silent leader. The address stays for as long.
     ///   - isLeader: may take long, since it asks a quorum.
@@ -47,7 +47,7 @@ package struct VirtualIPHolder {
             let isLeading = await Self.renewing(until: renewalEnd, clock: clock, while: isLeader)
             renewalEnd = clock.steady() + (isLeading ? electionTimeout - .seconds(Self.lifetimeSeconds) : .zero)
             do {
-                try (isLeading ? DeputyTask.holdVirtualIP : .releaseVirtualIP).run()
+                try (isLeading ? PrivilegedTask.holdVirtualIP : .releaseVirtualIP).run()
                 logger.succeeded(to: "hold the virtual IP")
             } catch {
                 logger.failed(
@@ -59,7 +59,7 @@ package struct VirtualIPHolder {
                 )
             }
         } while (try? await clock.tick(every: Self.interval)) != nil
-        _ = try? DeputyTask.releaseVirtualIP.run()
+        _ = try? PrivilegedTask.releaseVirtualIP.run()
     }
 
     /// Keeps the address while an answer takes longer than its lifetime, as it does on slow disks.
@@ -69,7 +69,7 @@ package struct VirtualIPHolder {
             group.addTask {
                 while (try? await clock.sleep(for: Self.interval)) != nil, clock.steady() < end {
                     // The next pass reports a failure.
-                    _ = try? DeputyTask.holdVirtualIP.run()
+                    _ = try? PrivilegedTask.holdVirtualIP.run()
                 }
             }
             defer { group.cancelAll() }

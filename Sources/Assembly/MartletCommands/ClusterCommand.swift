@@ -202,7 +202,7 @@ struct ClusterCommand: ParsableCommand {
         private func delete(_ cluster: NamedCluster, console: Console) throws {
             if self.confirmation.value.isInteractive, cluster.hasVolumes {
                 console.line("The cluster \(cluster.name) has volumes that hold data.")
-                try self.confirmation.value.ask(console, refusal: "\(cluster.name) was not deleted")
+                try self.confirmation.value.ask(console, ifDeclined: "\(cluster.name) was not deleted")
             }
             try cluster.delete()
         }

@@ -83,7 +83,7 @@ struct ImageCommand: AsyncParsableCommand {
                     failures.append("import \(path): \(error)")
                 }
             }
-            if failures.count < self.paths.count { ImageImport.remarkOnSharing(in: self.flags.dataDir) }
+            if failures.count < self.paths.count { ImageImport.noteOnSharing(in: self.flags.dataDir) }
             guard failures.isEmpty else { throw BootstrapError(.file, failures.joined(separator: "\n")) }
         }
     }

@@ -119,8 +119,8 @@ package struct MartletCommand: AsyncParsableCommand {
             let cluster = try ClusterHome().cluster(named: name)
             try IsolatedCluster(cluster, for: purpose).enter()
         } else {
-            if purpose != .create, !namesDirectory, let remark = IsolatedCluster.missingChoice {
-                Console(standardError: true).line("Note: \(remark)")
+            if purpose != .create, !namesDirectory, let note = IsolatedCluster.missingChoice {
+                Console(standardError: true).line("Note: \(note)")
             }
             try IsolatedCluster(for: purpose)?.enter()
         }

@@ -80,7 +80,7 @@ struct NodeCommand: AsyncParsableCommand {
         @Option(help: .hidden) var lockDescriptor: Int32?
 
         func run() async throws {
-            try await LocalClusterKeeper.run(
+            try await LocalClusterReconciler.run(
                 LocalCluster(installed: self.installed.options()),
                 readyDescriptor: self.readyDescriptor,
                 lockDescriptor: self.lockDescriptor

@@ -20,7 +20,7 @@ struct StatusCommand: AsyncParsableCommand {
     @OptionGroup var logging: LoggingFlags
 
     func run() async throws {
-        try await StatusSurvey(dataDirectory: self.cluster.dataDir, logger: self.logging.logger()).run(
+        try await StatusCollector(dataDirectory: self.cluster.dataDir, logger: self.logging.logger()).run(
             output: self.output
         )
     }

@@ -52,8 +52,8 @@ struct TokenCommand: AsyncParsableCommand {
         func run() async throws {
             var record = try BootstrapToken.Record(token: self.token, ttl: self.ttl, description: self.description)
             if let name = self.nodeName {
-                if let fault = NameRules.dnsSubdomain(name).first {
-                    throw BootstrapError(.badOption, "--node-name \(name): \(fault)")
+                if let problem = NameRules.dnsSubdomain(name).first {
+                    throw BootstrapError(.badOption, "--node-name \(name): \(problem)")
                 }
                 record.extraGroups.append(CertificateApprovalController.rejoinGroup(ofNode: name))
             }

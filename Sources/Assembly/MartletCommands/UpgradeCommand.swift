@@ -57,9 +57,9 @@ struct UpgradeCommand: AsyncParsableCommand {
         /// Prints the plan. Throws if the version skew policy or the quorum forbids the upgrade.
         func checked(_ console: Console) async throws -> NodeUpgrade {
             let upgrade = try NodeUpgrade(self.node.options(), to: self.program, logger: self.logging.logger())
-            let (rows, objections) = try await upgrade.plan()
+            let (rows, blockers) = try await upgrade.plan()
             for line in TextColumns(rows: rows, gap: 3).lines { console.line(line) }
-            try BootstrapError.refuseUpgrade(for: objections)
+            try BootstrapError.refuseUpgrade(for: blockers)
             return upgrade
         }
 
@@ -159,7 +159,7 @@ struct UpgradeCommand: AsyncParsableCommand {
         @OptionGroup var logging: LoggingFlags
 
         func run() async throws {
-            try await ProgramTrial(self.node.options(), digest: self.digest, logger: self.logging.logger())
+            try await UpgradeStepRunner(self.node.options(), digest: self.digest, logger: self.logging.logger())
                 .take(
                     self.step,
                     timeout: .seconds(self.timeoutSeconds),

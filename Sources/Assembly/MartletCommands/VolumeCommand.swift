@@ -7,7 +7,7 @@ struct VolumeCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "volume",
         abstract: "List the copies of local volumes, bring one back, move one to another node, or erase one.",
-        subcommands: [List.self, Revive.self, Move.self, Erase.self]
+        subcommands: [List.self, Recover.self, Move.self, Erase.self]
     )
 
     private static let copyHelp = ArgumentHelp("A copy, as `martlet volume list` names it.", valueName: "name")
@@ -27,7 +27,7 @@ struct VolumeCommand: AsyncParsableCommand {
         }
     }
 
-    struct Revive: AsyncParsableCommand {
+    struct Recover: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
             commandName: "revive",
             abstract: "Give a claim the data of a kept, stray or older copy, and keep its present data.",
@@ -41,7 +41,7 @@ struct VolumeCommand: AsyncParsableCommand {
         @OptionGroup var logging: LoggingFlags
 
         func run() async throws {
-            try await VolumeRevival(claim: self.claim, copy: self.copy, confirmation: self.confirmation.value)
+            try await VolumeRecovery(claim: self.claim, copy: self.copy, confirmation: self.confirmation.value)
                 .run(self.node.options(), logger: self.logging.logger())
         }
     }

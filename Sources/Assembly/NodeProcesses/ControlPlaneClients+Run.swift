@@ -18,7 +18,7 @@ extension ControlPlaneClients {
     /// - Throws: `AuthorityRotated` when the components must restart with rotated keys.
     func run(didBecomeReady: @escaping @Sendable () async throws -> Void) async throws {
         let offline = self.process.role == .node ? OfflineStart(self.options, clock: self.clock) : nil
-        try await self.process.board.wait(on: self.clock) { $0[.api].hasStarted || offline?.readyOptions != nil }
+        try await self.process.processTable.wait(on: self.clock) { $0[.api].hasStarted || offline?.readyOptions != nil }
         try await withThrowingTaskGroup(of: Void.self) { group in
             group.addLoop("credentials") { try await self.followCredentials() }
             if self.process.role == .node {
@@ -65,7 +65,7 @@ extension ControlPlaneClients {
     private func node() throws -> NodeContext {
         var registration = NodeRegistration(options: self.options, client: self.ownClient, logger: self.logger) {
             [
-                KeyRotation.bundleAnnotation: HashName.sha256(self.authorityPEM),
+                KeyRotation.bundleAnnotation: HashName.sha256(self.caPEM),
                 KeyRotation.generationAnnotation: "\(self.generationInForce)",
             ]
         }
@@ -79,7 +79,7 @@ extension ControlPlaneClients {
             client: self.client
         ) { configuration, logger in
             configuration.serverCertificate = try self.certificate(.kubeletServer)
-            configuration.clientCAPEM = self.authorityPEM
+            configuration.clientCAPEM = self.caPEM
             configuration.isOnlyControlPlane = self.isOnlyControlPlane
             configuration.sharesPodManifestPath = ManifestDirectory(self.options).hasStaticPods
             let client = try self.client(.kubelet)
@@ -90,13 +90,13 @@ extension ControlPlaneClients {
     }
 
     private func keepManifests() async throws {
-        var keeper = ManifestKeeper(
+        var reconciler = ManifestReconciler(
             ManifestDirectory(self.options),
             recordPath: self.layout.manifestRecord,
             nodeName: self.options.nodeName,
             client: self.ownClient,
             logger: self.logger.of("manifests")
         )
-        try await Loop.run("manifests", timeout: LoopTable.longTimeout) { try await keeper.run(clock: self.clock) }
+        try await Loop.run("manifests", timeout: LoopTable.longTimeout) { try await reconciler.run(clock: self.clock) }
     }
 }

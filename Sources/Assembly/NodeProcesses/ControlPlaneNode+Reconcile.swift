@@ -17,20 +17,22 @@ extension ControlPlaneNode {
     /// and keys and the kubeconfig by `CertificateRenewal`.
     func reconcileDefaultObjects() async throws {
         let informers = SharedInformers(self.ownClient, logger: self.logger.of("default-objects"))
-        let keeper = ObjectKeeper(client: self.ownClient, informers: informers)
+        let reconciler = ObjectReconciler(client: self.ownClient, informers: informers)
         var objects = self.desiredObjects
         if let endpoint = self.options.endpoint {
-            let authorityPEM = self.identity.authority.certificatePEM
-            objects += try JoinObjects(options: self.options, endpoint: endpoint, authorityPEM: authorityPEM).all()
+            let caPEM = self.identity.authority.certificatePEM
+            objects += try JoinObjects(options: self.options, endpoint: endpoint, caPEM: caPEM).all()
         }
-        for object in objects { try object.watch(keeper) }
+        for object in objects { try object.watch(reconciler) }
         let interval = self.options.endpoint == nil ? NodeContext.reconcileInterval : NodeContext.followInterval
-        try await informers.run("desired objects", passingEvery: interval) { await self.keep(objects, with: keeper) }
+        try await informers.run("desired objects", passingEvery: interval) {
+            await self.keep(objects, with: reconciler)
+        }
     }
 
     /// Makes the objects that are missing at the start, before the node needs them.
     func installDefaultObjects() async {
-        await self.keep(self.desiredObjects, with: ObjectKeeper(client: self.ownClient))
+        await self.keep(self.desiredObjects, with: ObjectReconciler(client: self.ownClient))
         for component in self.options.components {
             await self.logger.attempt(task: "\(type(of: component))") {
                 try await component.install(with: self.ownClient, clock: self.clock)
@@ -50,9 +52,9 @@ extension ControlPlaneNode {
     }
 
     /// Makes one pass, in which an object that fails does not hold up the others.
-    private func keep(_ objects: [DesiredObject], with keeper: ObjectKeeper) async {
+    private func keep(_ objects: [DesiredObject], with reconciler: ObjectReconciler) async {
         for (place, object) in objects.enumerated() where self.isLeader || !object.needsLeader {
-            await self.logger.attempt(task: "\(object.name)-\(place)") { try await object.keep(keeper) }
+            await self.logger.attempt(task: "\(object.name)-\(place)") { try await object.keep(reconciler) }
         }
     }
 

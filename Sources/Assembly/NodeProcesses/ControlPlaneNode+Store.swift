@@ -48,7 +48,7 @@ extension ControlPlaneNode {
     private var forcesNextOpening: Bool { self.options.forcesNewCluster && !self.store.wasOpen }
 
     /// Opens the store and runs `body` once it has a quorum; returns or throws when either ends. A damaged store is
-    /// rebuilt from its peers where that is safe. Any other `StoreFault` is recorded for `martlet status`.
+    /// rebuilt from its peers where that is safe. Any other `StoreFailure` is recorded for `martlet status`.
     func withStore(_ body: @escaping Body) async throws {
         let record = StoreRecord(self.layout)
         while true {
@@ -56,23 +56,23 @@ extension ControlPlaneNode {
             let isForced = self.forcesNextOpening
             do {
                 return try await self.runStore(noting: &damagedKey) { member in
-                    record.lastFault = nil
+                    record.lastFailure = nil
                     try await body(member)
                 }
             } catch {
-                let reported = StoreFault(error, wasForced: isForced)
-                guard let fault = reported ?? self.fault(ofDamaged: damagedKey) else { throw error }
-                if case .damaged(let cause, _) = fault, try await self.rebuildStore(because: cause) { continue }
-                await self.logger.attempt { try record.noteIfFinal(fault) }
-                record.lastFault = fault
-                throw BootstrapError(.file, await fault.finding(self.options, logger: self.logger))
+                let reported = StoreFailure(error, wasForced: isForced)
+                guard let failure = reported ?? self.failure(ofDamaged: damagedKey) else { throw error }
+                if case .damaged(let cause, _) = failure, try await self.rebuildStore(because: cause) { continue }
+                await self.logger.attempt { try record.noteIfFinal(failure) }
+                record.lastFailure = failure
+                throw BootstrapError(.file, await failure.finding(self.options, logger: self.logger))
             }
         }
     }
 
     /// Blames a damaged value for a start that has failed, since nobody can replace it through this node.
-    private func fault(ofDamaged key: String?) -> StoreFault? {
-        let isOrdinaryStop = Task.isCancelled && self.process.board.supervisor.hasStarted
+    private func failure(ofDamaged key: String?) -> StoreFailure? {
+        let isOrdinaryStop = Task.isCancelled && self.process.processTable.supervisor.hasStarted
         guard let key, !isOrdinaryStop else { return nil }
         return .damaged("the value of \(key.debugDescription) is damaged, and a start needs it")
     }
@@ -95,7 +95,7 @@ extension ControlPlaneNode {
         let record = StoreRecord(self.layout)
         guard [nil, member.clusterID].contains(record.clusterID) else {
             await member.shutdown()
-            throw StoreFault.exchanged
+            throw StoreFailure.exchanged
         }
         await self.logger.attempt { try record.noteOpening(clusterID: member.clusterID) }
         // A power cut just after the first join must not make this pass for the only control plane.
@@ -117,7 +117,7 @@ extension ControlPlaneNode {
         if let failure { throw failure }
     }
 
-    /// Runs `body` once the store has a quorum, until it ends or the store has a fault.
+    /// Runs `body` once the store has a quorum, until it ends or the store has a failure.
     private func watch(_ member: StoreMember, running body: @escaping Body) async throws {
         let record = StoreRecord(self.layout)
         let (firstLook, didLook) = AsyncStream.makeStream(of: Void.self)
@@ -129,7 +129,7 @@ extension ControlPlaneNode {
             group.addLoop("directory watch") {
                 // The member notices deleted files by itself, but not a disk that was unmounted under it.
                 while !record.isEmpty { try await self.clock.tick(every: NodeContext.reconcileInterval) }
-                throw StoreFault.missing
+                throw StoreFailure.missing
             }
             if self.options.isMultiNode {
                 let watch = FullDiskWatch(options: self.options, member: member)
@@ -190,7 +190,7 @@ extension ControlPlaneNode {
     private func openStore() async throws -> StoreMember {
         var options = self.options
         options.forcesNewCluster = self.forcesNextOpening
-        if let fault = StoreRecord(self.layout).fault(of: options) { throw fault }
+        if let failure = StoreRecord(self.layout).failure(of: options) { throw failure }
         if options.forcesNewCluster, options.isMultiNode { try await self.checkOthersHaveNoQuorum() }
         if options.forcesNewCluster {
             try StoreRecord(self.layout).expectAnotherStore()

@@ -66,7 +66,7 @@ final class ControlPlaneNode: Sendable {
     /// Brings the other processes' credentials up to date.
     func publishCredentials() {
         for role in [ProcessRole.controllers, .node] {
-            self.process.board[role].credentials.write(self.identity.credentials(for: role).texts)
+            self.process.processTable[role].credentials.write(self.identity.credentials(for: role).texts)
         }
     }
 
@@ -148,11 +148,11 @@ final class ControlPlaneNode: Sendable {
         }
     }
 
-    /// Has the deputy open the API server's port if that needs privileges, and an upgrade has not handed it on.
+    /// Has the helper open the API server's port if that needs privileges, and an upgrade has not handed it on.
     private func prepareLowPort() throws {
         let port = self.options.apiServer.port
         guard port < ProcessJail.firstFreePort, !InheritedListeners.has(port: port),
-            let listener = try DeputyTask.listen.run()
+            let listener = try PrivilegedTask.listen.run()
         else { return }
         InheritedListeners.add(descriptor: try listener.duplicate(), port: port)
     }
@@ -205,8 +205,8 @@ final class ControlPlaneNode: Sendable {
         configuration.clock = self.clock
         configuration.runsControlLoops = true
         configuration.sharesStore = self.options.isMultiNode || self.options.externalStore != nil
-        configuration.loopHealth = { self.process.board.loops }
-        configuration.componentHealth = { self.process.board.health(now: self.clock.steady()) }
+        configuration.loopHealth = { self.process.processTable.loops }
+        configuration.componentHealth = { self.process.processTable.health(now: self.clock.steady()) }
         var kubelets = TLSClientConfiguration(trust: .authorities(pem: self.identity.authority.certificatePEM))
         kubelets.certificate = self.identity.certificate(.kubeletClient)
         configuration.kubeletClient = kubelets
@@ -225,7 +225,7 @@ final class ControlPlaneNode: Sendable {
                 path: APIServer.dashboardPath,
                 login: try self.options.dashboard.login(at: issuers, logger: logger)
             ),
-            backend: try ServedDashboard(port: self.options.apiServer.port, authorityPEM: authority, logger: logger),
+            backend: try ServedDashboard(port: self.options.apiServer.port, caPEM: authority, logger: logger),
             context: self.options.nodeName
         )
     }

@@ -13,18 +13,19 @@ extension NodeProcess {
     /// - Parameter listener: the API server's socket, if this process has inherited it.
     package func prepare(_ options: ClusterOptions, log: LogRotation, listener: Int32?) throws -> ProcessJail {
         options.adoptProxies()
-        try self.board.hideCredentials(from: self.role)
+        try self.processTable.hideCredentials(from: self.role)
         do {
-            if self.role != .node { try ProcessDeputy.start(for: self, options: options, log: log, listener: listener) }
+            if self.role != .node { try HelperProcess.start(for: self, options: options, log: log, listener: listener) }
             return try ProcessJail.enter(as: self.role, options: options, logger: self.logger)
         } catch {
-            Self.record(refusal: error, options)
+            Self.record(startError: error, options)
             throw error
         }
     }
 
-    private static func record(refusal error: any Error, _ options: ClusterOptions) {
-        FindingRecord(ClusterLayout(options), .start).write([Finding(refusal: error, start: Remedies(options).start)])
+    private static func record(startError error: any Error, _ options: ClusterOptions) {
+        FindingRecord(ClusterLayout(options), .start).write([Finding(startError: error, start: Remedies(options).start)]
+        )
     }
 
     /// Runs the components of the role until SIGTERM or SIGINT.
@@ -37,9 +38,9 @@ extension NodeProcess {
                 group.addPart("log rotation") { try await log.follow(clock: clock) }
                 group.addPart("heartbeat") {
                     while true {
-                        self.board[self.role].heartbeat.write(["\(clock.steady().nanosecondsSinceEpoch)"])
+                        self.processTable[self.role].heartbeat.write(["\(clock.steady().nanosecondsSinceEpoch)"])
                         try await clock.tick(every: Watchdog.interval)
-                        if ProcessDeputy.isAnyGone { throw BootstrapError(.process, "its deputy has ended") }
+                        if HelperProcess.isAnyGone { throw BootstrapError(.process, "its privileged helper has ended") }
                         try jail.check()
                     }
                 }
@@ -49,11 +50,11 @@ extension NodeProcess {
                         try await LoopTable.$current.withValue(loops) {
                             try await self.runComponents(options) {
                                 FindingRecord(ClusterLayout(options), .start).write([])
-                                ProcessSupervisor.announceStart(of: self.role, on: self.board)
+                                ProcessSupervisor.announceStart(of: self.role, on: self.processTable)
                             }
                         }
                     } catch  where !Task.isCancelled {
-                        Self.record(refusal: error, options)
+                        Self.record(startError: error, options)
                         throw error
                     }
                 }
@@ -66,7 +67,7 @@ extension NodeProcess {
     private func check(_ loops: LoopTable, clock: any WallClock) async throws {
         while true {
             guard let report = try await Self.nextReport(of: loops, clock: clock) else { continue }
-            self.board[self.role].publish(loops: report)
+            self.processTable[self.role].publish(loops: report)
             ProcessSupervisor.wake()
         }
     }
@@ -93,7 +94,7 @@ extension NodeProcess {
             try KernelSettingsRecord(path: ClusterLayout(options).kernelSettings).note(withIPv6: options.hasIPv6)
         }
         let record = ComponentRecord(prefix: ClusterLayout(options).health, role: self.role)
-        let supervisor = Supervisor(sharing: (self.board, self.role), record: record)
+        let supervisor = Supervisor(sharing: (self.processTable, self.role), record: record)
         if options.isWorker {
             let worker = WorkerNode(
                 options: options,

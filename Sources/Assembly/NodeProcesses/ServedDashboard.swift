@@ -18,8 +18,8 @@ package struct ServedDashboard: DashboardBackend {
     private let cluster: JSONValue
 
     /// - Parameter port: the API server's port on this machine.
-    package init(port: Int, authorityPEM: String, logger: Logger) throws {
-        let tls = TLSClientConfiguration(trust: .authorities(pem: authorityPEM))
+    package init(port: Int, caPEM: String, logger: Logger) throws {
+        let tls = TLSClientConfiguration(trust: .authorities(pem: caPEM))
         let configuration = ClientConfiguration(
             endpoint: .tcp(host: "127.0.0.1", port: port),
             tls: tls,
@@ -28,7 +28,7 @@ package struct ServedDashboard: DashboardBackend {
         self.connections = try HTTPAPITransport(configuration, logger: logger)
         self.cluster = [
             "server": .string("https://127.0.0.1:\(port)"),
-            "certificate-authority-data": .string(Base64.encode(Array(authorityPEM.utf8))),
+            "certificate-authority-data": .string(Base64.encode(Array(caPEM.utf8))),
         ]
     }
 

@@ -59,18 +59,18 @@ struct WorkerNode: Sendable {
         didBecomeReady: @escaping @Sendable () -> Void
     ) async throws {
         try self.identity.repair()
-        let authorityPEM = try self.identity.checkedAuthority(now: self.clock.now())
+        let caPEM = try self.identity.checkedAuthority(now: self.clock.now())
         await self.logger.attempt { try self.identity.saveSpare() }
-        try await self.identity.renewCertificates(notSignedBy: authorityPEM)
+        try await self.identity.renewCertificates(notSignedBy: caPEM)
         let credentials = try await self.identity.credentials()
-        let node = self.components(credentials, authorityPEM: authorityPEM)
+        let node = self.components(credentials, caPEM: caPEM)
         do {
             try await withThrowingTaskGroup(of: Void.self) { group in
                 group.addPart("node") { try await node.run(didBecomeReady: didBecomeReady) }
                 // In a kubeadm cluster, a node may read neither the API servers' endpoints nor `martlet-config`.
                 if !self.options.isInKubeadmCluster {
                     group.addPart("control plane") {
-                        try await self.follow(credentials.client, balancer: balancer, authorityPEM: authorityPEM)
+                        try await self.follow(credentials.client, balancer: balancer, caPEM: caPEM)
                     }
                 }
                 try await group.next()
@@ -82,9 +82,9 @@ struct WorkerNode: Sendable {
         }
     }
 
-    private func components(_ credentials: KubeletCredentials, authorityPEM: String) -> NodeContext {
-        let isCurrent = self.identity.outdatedCertificates(notSignedBy: authorityPEM).isEmpty
-        let annotations = isCurrent ? [KeyRotation.bundleAnnotation: HashName.sha256(authorityPEM)] : [:]
+    private func components(_ credentials: KubeletCredentials, caPEM: String) -> NodeContext {
+        let isCurrent = self.identity.outdatedCertificates(notSignedBy: caPEM).isEmpty
+        let annotations = isCurrent ? [KeyRotation.bundleAnnotation: HashName.sha256(caPEM)] : [:]
         return NodeContext(
             options: self.options,
             registration: .init(options: self.options, client: credentials.client, logger: self.logger) { annotations },
@@ -93,7 +93,7 @@ struct WorkerNode: Sendable {
             nodeTLS: credentials.tls,
             client: { _ in credentials.client },
             kubelet: { configuration, logger in
-                configuration.clientCAPEM = authorityPEM
+                configuration.clientCAPEM = caPEM
                 configuration.certificateDirectory = self.layout.pki
                 // kubeadm's clusters approve no serving certificates, and verify none.
                 configuration.requestsServerCertificate = !self.options.isInKubeadmCluster
@@ -110,7 +110,7 @@ struct WorkerNode: Sendable {
     }
 
     /// Keeps the balancer's list of API servers up to date. Throws `AuthorityRotated` when the CA has been rotated.
-    private func follow(_ client: KubernetesClient, balancer: APIServerBalancer, authorityPEM: String) async throws {
+    private func follow(_ client: KubernetesClient, balancer: APIServerBalancer, caPEM: String) async throws {
         let informers = SharedInformers(client, logger: self.logger)
         let servers = ObjectKey(namespace: "default", name: "kubernetes")
         let slices = try informers.informer(DiscoveryV1.EndpointSlice.self, named: servers)
@@ -119,14 +119,14 @@ struct WorkerNode: Sendable {
             await self.logger.attempt { try self.identity.repair() }
             await self.logger.attempt { try slices.get(servers).map(balancer.learn) }
             let published = configMaps.get(SharedConfiguration.key).map { SharedConfiguration(data: $0.data) }
-            if let bundle = published?.authorityPEM, bundle != authorityPEM,
+            if let bundle = published?.caPEM, bundle != caPEM,
                 (try? PublicKeyPin.all(in: bundle))?.isEmpty == false
             {
                 try self.identity.trust(bundle)
                 throw AuthorityRotated()
             }
             // A control plane that had not yet received the rotated CA may have signed the certificates.
-            if !self.identity.outdatedCertificates(notSignedBy: authorityPEM).isEmpty { throw AuthorityRotated() }
+            if !self.identity.outdatedCertificates(notSignedBy: caPEM).isEmpty { throw AuthorityRotated() }
         }
     }
 }

@@ -39,7 +39,7 @@ package struct ClusterUpgrade {
     private static let pollInterval = Duration.milliseconds(200)
     private static let answerTimeout = Duration.seconds(10)
     /// For its first answer a node hashes its program, which takes long on a slow machine.
-    private static let surveyTimeout = Duration.seconds(90)
+    private static let firstAnswerTimeout = Duration.seconds(90)
     /// A container that has restarted within this time may do so again, whatever program its node runs.
     private static let stableSeconds: Int64 = 600
 
@@ -84,18 +84,18 @@ package struct ClusterUpgrade {
             throw BootstrapError(.badOption, "--skip \(name) names no node")
         }
         var known: [ClusterUpgradePlan.Node] = []
-        for node in all { known.append(await self.survey(node, own: options.nodeName)) }
+        for node in all { known.append(await self.describe(node, own: options.nodeName)) }
         let plan = ClusterUpgradePlan(known, programs: programs, version: version, own: options.nodeName)
         self.console.line("The new program is \(version.text).")
         for program in programs { self.console.line("  SHA-256 \(program.digest) \(program.architecture ?? "")") }
         for line in TextColumns(rows: plan.rows, gap: 3).lines { self.console.line(line) }
-        var objections = plan.objections
-        if plan.restartsControlPlane { objections += try await NodeUpgrade.quorumObjections(options, logger: logger) }
-        try BootstrapError.refuseUpgrade(for: objections)
+        var blockers = plan.blockers
+        if plan.restartsControlPlane { blockers += try await NodeUpgrade.quorumBlockers(options, logger: logger) }
+        try BootstrapError.refuseUpgrade(for: blockers)
         return plan.targets
     }
 
-    private func survey(_ node: CoreV1.Node, own: String) async -> ClusterUpgradePlan.Node {
+    private func describe(_ node: CoreV1.Node, own: String) async -> ClusterUpgradePlan.Node {
         var known = ClusterUpgradePlan.Node(
             name: node.metadata.name,
             // The node of a cluster of one machine has no marks.
@@ -104,7 +104,7 @@ package struct ClusterUpgrade {
             minor: VersionSkew.minor(in: node.status.nodeInfo.kubeletVersion)
         )
         guard !self.request.skipped.contains(known.name) else { return known }
-        do { known.state = .success(try await self.ask(known.name, within: Self.surveyTimeout)) } catch {
+        do { known.state = .success(try await self.ask(known.name, within: Self.firstAnswerTimeout)) } catch {
             known.state = .failure(error)
         }
         return known
@@ -173,7 +173,7 @@ package struct ClusterUpgrade {
 
     private func keep(_ target: Target) async throws {
         let state = try await self.take(.keep, on: target)
-        guard state.digest == target.program.digest, !state.isOnTrial else { throw Self.failure(state) }
+        guard state.digest == target.program.digest, !state.isProvisional else { throw Self.failure(state) }
     }
 
     /// Takes nodes back to their former programs, the last one first. Returns the error to report.
@@ -185,9 +185,9 @@ package struct ClusterUpgrade {
             do {
                 try await self.console.step("roll back \(target.name)") {
                     let settled = try await self.poll(until: [.idle]) { try await self.ask(target.name) }
-                    guard settled.isOnTrial else { return }
+                    guard settled.isProvisional else { return }
                     let state = try await self.take(.undo, on: target)
-                    guard !state.isOnTrial else { throw Self.failure(state) }
+                    guard !state.isProvisional else { throw Self.failure(state) }
                 }
             } catch {
                 left.append(target.name)
@@ -229,11 +229,11 @@ package struct ClusterUpgrade {
     private func take(_ step: UpgradeStep, on target: Target) async throws -> ProgramState {
         let seconds = [self.request.timeout, self.confirmationTimeout].map { "\(max(1, $0.components.seconds))" }
         let path = (["steps", step.rawValue, target.program.digest] + seconds).joined(separator: "/")
-        var refusal: (any Error)?
+        var requestError: (any Error)?
         // The answer may be lost in the very restart that it announces.
-        do { _ = try await self.ask(target.name, to: "POST", path) } catch { refusal = error }
+        do { _ = try await self.ask(target.name, to: "POST", path) } catch { requestError = error }
         var state = try await self.poll(until: [.idle, .awaitingConfirmation]) { try await self.ask(target.name) }
-        if let refusal, state.activity == .idle { state.report.append("Error: \(refusal)") }
+        if let requestError, state.activity == .idle { state.report.append("Error: \(requestError)") }
         return state
     }
 
@@ -277,10 +277,10 @@ package struct ClusterUpgrade {
 }
 
 extension BootstrapError {
-    /// Throws unless there is no objection to an upgrade.
-    package static func refuseUpgrade(for objections: [String]) throws {
-        guard !objections.isEmpty else { return }
-        let lines = objections.map { "\n  - \($0)" }.joined()
+    /// Throws unless there is no blocker to an upgrade.
+    package static func refuseUpgrade(for blockers: [String]) throws {
+        guard !blockers.isEmpty else { return }
+        let lines = blockers.map { "\n  - \($0)" }.joined()
         throw BootstrapError(.badOption, "the upgrade is refused, nothing was changed:\(lines)")
     }
 }

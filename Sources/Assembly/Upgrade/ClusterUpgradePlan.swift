@@ -31,7 +31,7 @@ struct ClusterUpgradePlan {
     /// A row of a table for each node.
     private(set) var rows = [["NODE", "ROLE", "RUNS", "PLAN"]]
     /// The reasons against the upgrade.
-    private(set) var objections: [String] = []
+    private(set) var blockers: [String] = []
     private(set) var restartsControlPlane = false
 
     /// - Parameters:
@@ -50,10 +50,10 @@ struct ClusterUpgradePlan {
             let verdict = self.add(node, programs: programs)
             self.rows.append([node.name, node.isControlPlane ? "control plane" : "worker", running, verdict])
         }
-        self.objections += self.skewObjections(nodes, to: minor)
+        self.blockers += self.skewBlockers(nodes, to: minor)
         let running = nodes.compactMap { try? $0.state?.get().version }
-        self.objections +=
-            running.compactMap { VersionSkew.objection(toDataFormatOf: version.text, after: $0) }.distinct
+        self.blockers +=
+            running.compactMap { VersionSkew.blocker(toDataFormatOf: version.text, after: $0) }.distinct
     }
 
     /// Decides about a node, and returns that in words.
@@ -64,8 +64,8 @@ struct ClusterUpgradePlan {
         case .failure(let error)?: return self.refuse(node, "it cannot be asked: \(error)")
         case .success(let answer)?: state = answer
         }
-        if let refusal = state.refusal { return "stays: \(refusal)" }
-        if let obstacle = state.obstacle { return self.refuse(node, obstacle) }
+        if let exclusion = state.exclusion { return "stays: \(exclusion)" }
+        if let blocker = state.blocker { return self.refuse(node, blocker) }
         guard state.activity == .idle else {
             return self.refuse(node, "another upgrade is at work there, which ends or goes back by itself")
         }
@@ -73,7 +73,7 @@ struct ClusterUpgradePlan {
             return self.refuse(node, "it needs a program for \(node.architecture), as a further argument")
         }
         let runsProgram = state.digest == program.digest
-        guard !runsProgram || state.isOnTrial else { return "stays: it has that program" }
+        guard !runsProgram || state.isProvisional else { return "stays: it has that program" }
         let needed = 3 * program.bytes + Self.spareBytes
         guard runsProgram || state.availableBytes >= needed else {
             return self.refuse(node, "it needs \(needed >> 20) MiB of free space in its data directory")
@@ -84,11 +84,11 @@ struct ClusterUpgradePlan {
     }
 
     private mutating func refuse(_ node: Node, _ reason: String) -> String {
-        self.objections.append("\(node.name): \(reason). Mend that, or leave it out with --skip \(node.name)")
+        self.blockers.append("\(node.name): \(reason). Fix that, or leave it out with --skip \(node.name)")
         return "blocks the upgrade"
     }
 
-    private func skewObjections(_ nodes: [Node], to minor: Int) -> [String] {
+    private func skewBlockers(_ nodes: [Node], to minor: Int) -> [String] {
         let changing = Set(self.targets.map(\.name))
         var controlPlanes: [String: Int] = [:]
         var workers: [String: Int] = [:]
@@ -99,7 +99,7 @@ struct ClusterUpgradePlan {
         return nodes.flatMap { node -> [String] in
             guard let new = controlPlanes[node.name] else { return [] }
             let old = node.minor ?? new
-            return VersionSkew.objections(from: old, to: new, controlPlanes: controlPlanes, workers: workers)
+            return VersionSkew.blockers(from: old, to: new, controlPlanes: controlPlanes, workers: workers)
         }.distinct
     }
 }

@@ -63,10 +63,10 @@ package struct LocalUpgrade {
         try await console.step("published ports") {
             try await ProcessLock.endHolder(path: ClusterLayout(self.cluster.options).pidFile)
             do {
-                try await LocalClusterKeeper.start(for: self.cluster, program: self.program, console: console)
+                try await LocalClusterReconciler.start(for: self.cluster, program: self.program, console: console)
             } catch {
                 console.line("Warning: this program goes on publishing the ports, since the new one failed: \(error)")
-                try await LocalClusterKeeper.start(for: self.cluster, console: console)
+                try await LocalClusterReconciler.start(for: self.cluster, console: console)
             }
         }
     }

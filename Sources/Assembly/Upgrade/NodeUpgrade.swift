@@ -51,12 +51,12 @@ package struct NodeUpgrade {
     }
 
     /// The versions of both programs and of all nodes, as rows of a table, and the reasons against the upgrade.
-    package func plan() async throws -> (rows: [[String]], objections: [String]) {
+    package func plan() async throws -> (rows: [[String]], blockers: [String]) {
         let old = try await Self.version(of: self.running)
         let new = try await Self.version(of: self.program)
         var rows = [["running", old.text, Files.linkTarget(self.running) ?? ""], ["new", new.text, self.program]]
-        if let objection = VersionSkew.objection(toDataFormatOf: new.text, after: old.text) {
-            return (rows, [objection])
+        if let blocker = VersionSkew.blocker(toDataFormatOf: new.text, after: old.text) {
+            return (rows, [blocker])
         }
         if self.options.isWorker {
             // A worker reaches the API server through its own balancer.
@@ -65,7 +65,7 @@ package struct NodeUpgrade {
                 return (rows, [])
             }
             rows.append(["API server", "v1.\(server)"])
-            return (rows, [VersionSkew.objection(kubelet: new.minor, server: server)].compactMap(\.self))
+            return (rows, [VersionSkew.blocker(kubelet: new.minor, server: server)].compactMap(\.self))
         }
         let nodes = try await KubernetesClient.with(kubeconfig: self.options.kubeconfig, logger: self.logger) {
             try await $0.list(CoreV1.Node.self).items
@@ -79,13 +79,13 @@ package struct NodeUpgrade {
             let minor = VersionSkew.minor(in: version)
             if node.isControlPlane { controlPlanes[name] = minor } else { workers[name] = minor }
         }
-        let objections = VersionSkew.objections(
+        let blockers = VersionSkew.blockers(
             from: old.minor,
             to: new.minor,
             controlPlanes: controlPlanes,
             workers: workers
         )
-        return (rows, objections + (try await Self.quorumObjections(self.options, logger: self.logger)))
+        return (rows, blockers + (try await Self.quorumBlockers(self.options, logger: self.logger)))
     }
 
     /// True if both programs report the same version.
@@ -93,9 +93,9 @@ package struct NodeUpgrade {
         try await Self.version(of: self.running).text == Self.version(of: self.program).text
     }
 
-    /// Returns an objection if the other control planes would have no quorum during the upgrade. A cluster with one or
-    /// two control planes always pauses, so it gets no objection.
-    static func quorumObjections(_ options: ClusterOptions, logger: Logger) async throws -> [String] {
+    /// Returns a blocker if the other control planes would have no quorum during the upgrade. A cluster with one or
+    /// two control planes always pauses, so it gets no blocker.
+    static func quorumBlockers(_ options: ClusterOptions, logger: Logger) async throws -> [String] {
         let membership = try StoreMembership(options, logger: logger)
         let others = membership.others.map(\.url)
         guard others.count > 1, await membership.healthyCount(of: others) <= (others.count + 1) / 2 else { return [] }
@@ -194,7 +194,7 @@ package struct NodeUpgrade {
     }
 
     private func start(_ program: String, in unit: ServiceUnit, timeout: Duration) async throws {
-        try ServiceUnit.setTrial(of: UpgradeDirectory(self.layout).isOnTrial(program) ? program : nil)
+        try ServiceUnit.setProvisional(of: UpgradeDirectory(self.layout).isProvisional(program) ? program : nil)
         try await unit.manager.reload()
         try await unit.manager.start(ServiceUnit.name, timeout: timeout)
         let running = ProcessLock.holder(path: self.layout.pidFile).map {

@@ -24,7 +24,7 @@ struct SettingTests {
     }
 
     /// The message with which a start would be refused.
-    private static func refusal(of settings: NodeDocument) -> String {
+    private static func errorText(of settings: NodeDocument) -> String {
         var record = NodeRecord(settings: settings)
         record.settings[\.$dataDirectory] = "/nonexistent"
         record.settings[\.node.$ips] = IPAddress("192.0.2.1").map { [$0] }
@@ -182,7 +182,7 @@ struct SettingTests {
             """
         )
         #expect(
-            Self.refusal(of: settings) == """
+            Self.errorText(of: settings) == """
                 the settings have 4 problems:
                   - /etc/a.yaml:4: kubelet.maxPod is not a key that Martlet supports; \
                 the nearest known one is kubelet.maxPods
@@ -215,8 +215,8 @@ struct SettingTests {
         ("scheduler: {configFile: missing.yaml}", "scheduler.configFile /etc/missing.yaml does not exist"),
     ])
     func aMistakeInTheFileIsNamed(yaml: String, message: String) throws {
-        let refusal = Self.refusal(of: try Self.read(yaml))
-        #expect(refusal.contains(message), "\(refusal)")
+        let errorText = Self.errorText(of: try Self.read(yaml))
+        #expect(errorText.contains(message), "\(errorText)")
     }
 
     @Test func theCommandLineSaysWhichSettingsItNames() throws {
@@ -294,8 +294,8 @@ struct SettingTests {
         ("--network-encryption --network-backend vxlan", "cannot be encrypted"),
     ])
     func aSettingThatCannotWorkIsRefused(line: String, message: String) throws {
-        let refusal = Self.refusal(of: try NodeDocument(arguments: line))
-        #expect(refusal.contains(message), "\(refusal)")
+        let errorText = Self.errorText(of: try NodeDocument(arguments: line))
+        #expect(errorText.contains(message), "\(errorText)")
     }
 
     @Test func theProxysPortsFollowTheKubeletsUnlessTheyAreSet() throws {

@@ -65,8 +65,8 @@ struct KindConfigurationTests {
         ("networking: {kubeProxyMode: ipvs}", "kubeProxyMode"), ("containerdConfigPatches: [a]", "local registry"),
         ("nodez: []", "nodez: is unknown"),
     ])
-    func aSettingThatCannotBeHonouredIsNamed(yaml: String, complaint: String) {
+    func aSettingThatCannotBeHonouredIsNamed(yaml: String, errorText: String) {
         let error = #expect(throws: BootstrapError.self) { try Self.request(yaml) }
-        #expect(error?.message.contains(complaint) == true, "\(String(describing: error))")
+        #expect(error?.message.contains(errorText) == true, "\(String(describing: error))")
     }
 }

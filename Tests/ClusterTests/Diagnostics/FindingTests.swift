@@ -22,7 +22,7 @@ struct FindingTests {
         return status.findings().map(\.what)
     }
 
-    @Test func faultsOfTheHostAreNamed() {
+    @Test func problemsOfTheHostAreNamed() {
         #expect(self.findings { _ in } == [])
         #expect(
             self.findings {
@@ -58,7 +58,7 @@ struct FindingTests {
     }
 
     @Test func aStoreThatHasALeaderHasAQuorum() {
-        let learner = SurveyedMember(name: "learner", failure: "no answer")
+        let learner = MemberReport(name: "learner", failure: "no answer")
         #expect(
             self.findings { $0.store = [.init(name: "voter", knowsLeader: true), learner] }
                 == ["the store's member learner does not answer"]
@@ -164,7 +164,7 @@ struct FindingTests {
             "Iface Destination Gateway Flags RefCnt Use Metric Mask\neth0\t00000000\t010200C0\t0003\t0\t0\t0\t00000000"
         let zeros = String(repeating: "0", count: 32)
         let six = ["fe80", "fd00"].map { "\(zeros) 00 \(zeros) 00 \($0)\(zeros.prefix(27))1 0 0 0 3 eth0" }
-        let gateways = Surroundings.gateways(ipv4: four, ipv6: six.joined(separator: "\n"))
+        let gateways = ProbeTargets.gateways(ipv4: four, ipv6: six.joined(separator: "\n"))
         #expect(gateways.map(\.description) == ["192.0.2.1", "fd00::1"])
     }
 }

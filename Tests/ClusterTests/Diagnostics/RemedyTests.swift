@@ -9,22 +9,22 @@ import Testing
 @testable import Reporting
 @testable import Supervision
 
-/// The steps that mend a control plane's store, for each state of the other members.
+/// The steps that fix a control plane's store, for each state of the other members.
 struct RemedyTests {
-    private static let off = SurveyedMember(name: "off", failure: "no answer")
-    private static let alone = SurveyedMember(name: "alone", clusterID: 1, revision: 7)
+    private static let off = MemberReport(name: "off", failure: "no answer")
+    private static let alone = MemberReport(name: "alone", clusterID: 1, revision: 7)
 
-    private static func led(_ name: String, cluster: UInt64 = 1) -> SurveyedMember {
-        SurveyedMember(name: name, knowsLeader: true, clusterID: cluster, revision: 9)
+    private static func led(_ name: String, cluster: UInt64 = 1) -> MemberReport {
+        MemberReport(name: name, knowsLeader: true, clusterID: cluster, revision: 9)
     }
 
-    private func remedy(_ fault: StoreFault, others: [SurveyedMember]) -> String? {
+    private func remedy(_ failure: StoreFailure, others: [MemberReport]) -> String? {
         let remedies = Remedies(backup: "/backups/new one.tar.age", backupKeyFile: "/key")
-        return fault.finding(at: "/store", others: others, remedies).remedy
+        return failure.finding(at: "/store", others: others, remedies).remedy
     }
 
     @Test func aStoreIsForcedOnlyIfNoOtherHasItsData() {
-        let damaged = StoreFault.damaged("bad frame", isSalvageable: true)
+        let damaged = StoreFailure.damaged("bad frame", isSalvageable: true)
         let restore = "martlet restore '/backups/new one.tar.age' --key-file /key"
         let ifLost = "if the data cannot be got back, run "
         let salvage = "`martlet stop`, then run `martlet up --detach --force-new-cluster`"
@@ -42,10 +42,10 @@ struct RemedyTests {
         )
     }
 
-    @Test(arguments: [StoreFault.missing, .damaged("bad frame", isSalvageable: true), .damaged("no state")])
-    func aStepThatMayLoseDataHasACondition(fault: StoreFault) {
+    @Test(arguments: [StoreFailure.missing, .damaged("bad frame", isSalvageable: true), .damaged("no state")])
+    func aStepThatMayLoseDataHasACondition(failure: StoreFailure) {
         for others in [[], [Self.alone], [Self.alone, Self.alone], [Self.off], [Self.off, Self.alone]] {
-            let steps = fault.finding(at: "/store", others: others, Remedies()).steps
+            let steps = failure.finding(at: "/store", others: others, Remedies()).steps
             let risky = steps.filter { step in
                 ["restore", "recover", "--force"].contains { step.command?.contains($0) == true }
             }
@@ -58,7 +58,7 @@ struct RemedyTests {
         try await fixture.shell("mkdir -p data")
         let options = try fixture.options(role: .controlPlane)
         try ClusterLayout(options).otherMembers.write(["two https://192.0.2.2:2379"])
-        let finding = await StoreFault.damaged("bad frame", isSalvageable: true).finding(
+        let finding = await StoreFailure.damaged("bad frame", isSalvageable: true).finding(
             options,
             logger: Logger(label: "")
         )
@@ -67,7 +67,7 @@ struct RemedyTests {
     }
 
     @Test func aMemberIsRebuiltOnlyFromASoundMajorityOfItsOwnCluster() {
-        func sponsor(_ others: SurveyedMember...) -> String? {
+        func sponsor(_ others: MemberReport...) -> String? {
             MemberRebuild.sponsor(among: others, clusterID: 1)?.name
         }
         var damaged = Self.led("damaged")

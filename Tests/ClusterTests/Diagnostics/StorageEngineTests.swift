@@ -22,7 +22,7 @@ import Testing
             try Files.makeDirectories(Files.parent("\(root)/\(path)"))
             try Files.write(Array(text.utf8), to: "\(root)/\(path)")
         }
-        return engine.trial(of: StorageHost(root: root)).findings.map(\.what)
+        return engine.check(of: StorageHost(root: root)).findings.map(\.what)
     }
 
     @Test func eachMissingPartIsNamed() throws {

@@ -7,7 +7,7 @@ import Testing
 @testable import Supervision
 
 struct FileGrantsTests {
-    @Test func aDeputyOpensOnlyWhatItsProcessNeeds() throws {
+    @Test func aHelperOpensOnlyWhatItsProcessNeeds() throws {
         let fixture = try BackupFixture()
         defer { withExtendedLifetime(fixture) {} }
         var options = try fixture.options()

@@ -55,11 +55,11 @@ struct SpareFilesTests {
         let options = try fixture.options()
         let saved = SavedSettings(dataDirectory: options.dataDirectory)
         try saved.write(NodeRecord(flags: ["--node-name": "one"]))
-        var keeper = SpareFileKeeper(options, logger: Logger(label: ""))
+        var reconciler = SpareFileReconciler(options, logger: Logger(label: ""))
         try saved.write(NodeRecord(flags: ["--node-name": "two"]))
-        try keeper.pass()
+        try reconciler.pass()
         try Files.write([], to: saved.spare.path)
-        try keeper.pass()
+        try reconciler.pass()
         #expect(saved.spare.text == "--node-name=two\n")
     }
 
@@ -71,13 +71,13 @@ struct SpareFilesTests {
         var keys = try #require(SharedKeys { "the first \($0)" })
         try keys.write(to: spare.directory)
         try spare.save()
-        var keeper = SpareFileKeeper(options, logger: Logger(label: ""))
+        var reconciler = SpareFileReconciler(options, logger: Logger(label: ""))
         try Files.remove(spare.file.path)
         if rotates {
             keys.files["sa.key"] = "another key for tokens"
             try keys.write(to: spare.directory)
         }
-        try keeper.pass()
+        try reconciler.pass()
         #expect(spare.file.text == keys.json)
     }
 

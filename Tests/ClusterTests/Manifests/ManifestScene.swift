@@ -66,10 +66,10 @@ struct ManifestScene: Sendable {
         await store.shutdown()
     }
 
-    /// Returns a node's keeper, as after a start.
-    func keeper(of node: String = "a") -> ManifestKeeper {
+    /// Returns a node's reconciler, as after a start.
+    func reconciler(of node: String = "a") -> ManifestReconciler {
         let path = "\(self.root)/\(node)"
-        return ManifestKeeper(
+        return ManifestReconciler(
             ManifestDirectory(path: path),
             recordPath: "\(path).json",
             nodeName: node,
@@ -78,11 +78,11 @@ struct ManifestScene: Sendable {
         )
     }
 
-    /// Restarts a node's keeper, and lets it look until it has applied and pruned. Returns its findings.
+    /// Restarts a node's reconciler, and lets it look until it has applied and pruned. Returns its findings.
     @discardableResult
     func settle(_ node: String = "a") async throws -> [String] {
-        var keeper = self.keeper(of: node)
-        for _ in 0..<ManifestKeeper.looksPerPass + 2 { try await keeper.look() }
+        var reconciler = self.reconciler(of: node)
+        for _ in 0..<ManifestReconciler.looksPerPass + 2 { try await reconciler.look() }
         return try ManifestRecord.read(at: "\(self.root)/\(node).json").findings.map(\.what)
     }
 

@@ -55,12 +55,12 @@ struct ClusterDecisionTests {
 
     @Test(arguments: [(32, 32, true), (29, 32, true), (28, 32, false), (33, 32, false)])
     func kubeletsMayLagThreeVersions(kubelet: Int, server: Int, isAllowed: Bool) {
-        #expect((VersionSkew.objection(kubelet: kubelet, server: server) == nil) == isAllowed)
+        #expect((VersionSkew.blocker(kubelet: kubelet, server: server) == nil) == isAllowed)
     }
 
     @Test func aControlPlaneMindsAllOtherNodes() {
         func refusers(to new: Int) -> [Substring] {
-            VersionSkew.objections(from: 32, to: new, controlPlanes: ["a": 31], workers: ["old": 29, "new": 32])
+            VersionSkew.blockers(from: 32, to: new, controlPlanes: ["a": 31], workers: ["old": 29, "new": 32])
                 .map { $0.prefix { $0 != ":" } }
         }
         #expect(refusers(to: 32) == [])

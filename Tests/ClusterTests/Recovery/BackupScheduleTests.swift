@@ -73,11 +73,11 @@ struct BackupScheduleTests {
 
     @Test func anotherStoresBackupsAreKeptAndReported() async throws {
         for seconds in Int64(1)...2 { try self.add(seconds: seconds, revision: seconds) }
-        #expect(try self.series(role: .controlPlane).remarkOnOthers == nil)
+        #expect(try self.series(role: .controlPlane).noteOnOthers == nil)
         try await self.fixture.shell("mv data/store former; mkdir data/store")
         for seconds in Int64(3)...5 { try self.add(seconds: seconds, revision: seconds) }
         #expect(try self.files().map(\.seconds) == [2, 5])
-        #expect(try self.series(role: .controlPlane).remarkOnOthers?.contains("has 1 other backup (0 MiB)") == true)
+        #expect(try self.series(role: .controlPlane).noteOnOthers?.contains("has 1 other backup (0 MiB)") == true)
     }
 
     @Test func aStoreWhoseRevisionHasGoneBackIsAnother() throws {

@@ -174,19 +174,19 @@ final class BackupTests {
                 "the volume lost is not in it: its node had no data for it",
             ]
         )
-        var revived = volumes[0]
-        revived.metadata.annotations[VolumeBinding.generationKey] = "2"
+        var recovered = volumes[0]
+        recovered.metadata.annotations[VolumeBinding.generationKey] = "2"
         #expect(
-            ManualBackup.omissions(among: [revived], saved: ["old": ["fine": 1]]) == [
+            ManualBackup.omissions(among: [recovered], saved: ["old": ["fine": 1]]) == [
                 "it has only an outdated copy of the volume fine: see `martlet status`"
             ]
         )
-        revived.spec.persistentVolumeReclaimPolicy = .delete
-        revived.spec.claimRef = CoreV1.ObjectReference {
+        recovered.spec.persistentVolumeReclaimPolicy = .delete
+        recovered.spec.claimRef = CoreV1.ObjectReference {
             $0.namespace = "shop"
             $0.name = "data"
         }
-        let warnings = try self.plan().warnings(about: [revived], copies: [copies[0]], deleting: ["shop/data"])
+        let warnings = try self.plan().warnings(about: [recovered], copies: [copies[0]], deleting: ["shop/data"])
         #expect(warnings.count == 1 && warnings[0].contains("was being deleted at the time of the backup"))
     }
 
@@ -200,13 +200,13 @@ final class BackupTests {
             {apiVersion: apiserver.config.k8s.io/v1, kind: EncryptionConfiguration,
              resources: [{resources: [secrets], providers: [{identity: {}}]}]}
             """
-        for sound in [keys, unencrypted] { #expect(await sound.fault() == nil) }
+        for sound in [keys, unencrypted] { #expect(await sound.defect() == nil) }
         for name in SharedKeys.requiredNames {
             let text = try #require(keys.files[name])
             for count in [0, text.count - 40] {
                 var damaged = keys
                 damaged.files[name] = String(text.prefix(count))
-                #expect(await damaged.fault()?.contains("pki/\(name)") == true, "\(count) bytes of \(name)")
+                #expect(await damaged.defect()?.contains("pki/\(name)") == true, "\(count) bytes of \(name)")
             }
         }
     }

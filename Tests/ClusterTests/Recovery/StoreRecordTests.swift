@@ -23,25 +23,25 @@ struct StoreRecordTests {
     @Test func aStoreThatWasBeingReplacedIsNotSalvaged() throws {
         let identity = "\(ClusterLayout(self.options).store)/identity"
         try Files.remove(identity)
-        #expect(self.record.fault(of: self.options) == .damaged("\(identity) is missing", isSalvageable: true))
+        #expect(self.record.failure(of: self.options) == .damaged("\(identity) is missing", isSalvageable: true))
         try self.record.expectAnotherStore()
-        #expect(self.record.fault(of: self.options) == .missing)
+        #expect(self.record.failure(of: self.options) == .missing)
     }
 
     @Test func aRemovedMemberStaysDownUntilItIsForced() throws {
-        #expect(self.record.fault(of: self.options) == nil)
+        #expect(self.record.failure(of: self.options) == nil)
         try self.record.noteIfFinal(.removed)
-        #expect(self.record.fault(of: self.options) == .removed)
+        #expect(self.record.failure(of: self.options) == .removed)
         var forced = self.options
         forced.forcesNewCluster = true
-        #expect(self.record.fault(of: forced) == nil)
+        #expect(self.record.failure(of: forced) == nil)
     }
 
     @Test(arguments: [("printf two >data/store/superseded", "two"), ("touch data/store/removed", nil)])
     func aStoreThatAnEarlierVersionHasEndedStaysDown(command: String, successor: String?) async throws {
         try await self.fixture.shell(command)
-        #expect(self.record.fault(of: self.options) == successor.map { .superseded(by: $0) } ?? .removed)
+        #expect(self.record.failure(of: self.options) == successor.map { .superseded(by: $0) } ?? .removed)
         try self.record.noteOpening(clusterID: 8)
-        #expect(self.record.fault(of: self.options) == nil)
+        #expect(self.record.failure(of: self.options) == nil)
     }
 }

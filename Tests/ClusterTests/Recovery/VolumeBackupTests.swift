@@ -255,11 +255,11 @@ struct VolumeBackupTests {
         ("tar -cf volumes.tar -C data/volumes a b/record", "it lacks the data of b"),
         ("tar -cf volumes.tar -C data/volumes a b; truncate -s 9000 volumes.tar", "its volumes cannot be read"),
     ])
-    func volumesThatAreOnlyListedAreMissed(script: String, fault: String) async throws {
+    func volumesThatAreOnlyListedAreMissed(script: String, defect: String) async throws {
         try await self.fixture.shell("volume a; volume b; head -c 20000 /dev/zero > data/volumes/a/data/f; \(script)")
         try await self.fixture.wrap(items: "a b")
         let error = await #expect(throws: BootstrapError.self) { try await self.fixture.verify() }
-        #expect(error?.message.contains("is incomplete: \(fault)") == true)
+        #expect(error?.message.contains("is incomplete: \(defect)") == true)
     }
 
     @Test(arguments: [false, true]) func aChangedOrTruncatedBackupIsFound(isEncrypted: Bool) async throws {

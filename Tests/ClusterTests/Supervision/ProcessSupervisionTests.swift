@@ -63,19 +63,19 @@ struct ProcessSupervisionTests {
         #expect(schedule.stop?.status == 0)
     }
 
-    @Test func reportsAreBoundedAndTheLedgerIsOfOneBuild() throws {
+    @Test func reportsAreBoundedAndTheHistoryIsOfOneBuild() throws {
         let path = FileManager.default.temporaryDirectory.path + "/martlet-\(UUID().uuidString)"
         defer { try? FileManager.default.removeItem(atPath: path) }
         let directory = CrashDirectory(path: path, build: "one")
-        var ledger = CrashHistory()
+        var history = CrashHistory()
         let suspect = try #require(CrashSuspect(fields: ["kubelet", "Role", "u1", "", "default", "a\n\"b"]))
-        ledger.record(suspect, now: SystemWallClock().now())
-        try directory.save(ledger)
+        history.record(suspect, now: SystemWallClock().now())
+        try directory.save(history)
         // The last one comes after the clock was set back.
         for number in Array(110..<140) + [100] { try directory.save("text", as: "\(number).txt") }
         let kept = ([100] + Array(121..<140)).map { "\($0).txt" }
         #expect(try Files.names(in: path).sorted() == kept + ["objects.json"])
-        #expect(try directory.ledger() == ledger)
-        #expect(try CrashDirectory(path: path, build: "two").ledger() == CrashHistory())
+        #expect(try directory.history() == history)
+        #expect(try CrashDirectory(path: path, build: "two").history() == CrashHistory())
     }
 }

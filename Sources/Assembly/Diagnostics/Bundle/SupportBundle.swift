@@ -12,7 +12,7 @@ internal import NodeState
 internal import Reporting
 internal import Supervision
 
-/// One archive with all that is needed to look into a fault from afar (`martlet support-bundle`).
+/// One archive with all that is needed to look into a problem from afar (`martlet support-bundle`).
 ///
 /// It is made from a list of what goes in, never from a directory: keys, kubeconfigs, the store, the audit log, the
 /// pods' logs and specs, ConfigMaps and Secrets are not read at all. All text also passes through `Redaction`.
@@ -69,7 +69,7 @@ package struct SupportBundle: Sendable {
     }
 
     private func entries() async -> [Entry] {
-        async let status = StatusSurvey(self.node.options, logger: self.node.logger).status()
+        async let status = StatusCollector(self.node.options, logger: self.node.logger).status()
         async let objects = self.objects()
         var entries = await Self.files(of: self.node.options, on: nil)
         for local in LocalCluster(self.node.options)?.nodes ?? [] {

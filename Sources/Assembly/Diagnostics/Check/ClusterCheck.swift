@@ -32,7 +32,7 @@ package struct ClusterCheck: Sendable {
             ?? (ProcessLock.holder(path: ClusterLayout(options).pidFile) != nil)
     }
 
-    /// Prints the results. Throws an `ExitStatus` if a trial has failed, or after a signal, once its pods are deleted.
+    /// Prints the results. Throws an `ExitStatus` if a check has failed, or after a signal, once its pods are deleted.
     /// - Parameter storage: the drivers whose needs are checked, beside those that run on this node.
     package func run(output: DiagnosticOutput, storage: [StorageEngine]) async throws {
         let options = self.node.options
@@ -43,48 +43,48 @@ package struct ClusterCheck: Sendable {
         }
         Signal.ignoreBrokenPipes()
         let signals = await SignalTrap.stream(of: Signal.interrupt, Signal.terminate, Signal.hangUp)
-        let trials = try await race {
+        let checks = try await race {
             let running = isRunning ? await StorageEngine.running(on: self.node) : []
             let engines = StorageEngine.allCases.filter((storage + running).contains)
             return await (isRunning ? self.afterStart() : self.beforeStart())
-                + engines.map { $0.trial(of: StorageHost()) }
+                + engines.map { $0.check(of: StorageHost()) }
         } against: {
             for await number in signals { throw ExitStatus(128 + number) }
             return []
         }
-        let count = trials.flatMap(\.findings).count
+        let count = checks.flatMap(\.findings).count
         let ending = count == 0 ? "All is well." : "\(count) problem\(count == 1 ? "" : "s")."
-        let lines = trials.flatMap(\.lines) + [ending]
-        console.line(output == .json ? try DiagnosticOutput.json(trials) : lines.joined(separator: "\n"))
+        let lines = checks.flatMap(\.lines) + [ending]
+        console.line(output == .json ? try DiagnosticOutput.json(checks) : lines.joined(separator: "\n"))
         guard count == 0 else { throw DiagnosticOutput.attention }
     }
 
-    private func beforeStart() async -> [Trial] {
+    private func beforeStart() async -> [CheckResult] {
         let options = self.node.options
         let causes = NetworkCauses(options: options, host: HostFacts(options, isRunning: false))
-        async let surroundings = Surroundings(causes)
+        async let targets = ProbeTargets(causes)
         let findings = await Preflight(options: options).findings(isRunning: false) + causes.host.findings
-        let obstacles = await StartObstacles(options: options, logger: self.node.logger).findings(isRunning: false)
-        let machine = Trial("machine", "programs, kernel, ports, disks, files", findings: findings + obstacles)
-        return await [machine, surroundings.nameServers]
+        let blockers = await StartBlockers(options: options, logger: self.node.logger).findings(isRunning: false)
+        let machine = CheckResult("machine", "programs, kernel, ports, disks, files", findings: findings + blockers)
+        return await [machine, targets.nameServers]
     }
 
-    private func afterStart() async -> [Trial] {
-        if let cluster = LocalCluster(self.node.options) { return await self.trials(on: cluster) }
-        let status = await StatusSurvey(self.node.options, logger: self.node.logger).status()
+    private func afterStart() async -> [CheckResult] {
+        if let cluster = LocalCluster(self.node.options) { return await self.checks(on: cluster) }
+        let status = await StatusCollector(self.node.options, logger: self.node.logger).status()
         let causes = NetworkCauses(self.node.options, host: status.host)
-        let surroundings = Task { await Surroundings(causes) }
-        var trials = [Trial("status", "machine, components, nodes, certificates", findings: status.attention)]
+        let targets = Task { await ProbeTargets(causes) }
+        var checks = [CheckResult("status", "machine, components, nodes, certificates", findings: status.attention)]
         let losses = await self.largePackets(toPeersOf: status, causes: causes)
-        if !losses.isEmpty { trials.append(Trial("MTU between nodes", findings: losses.map(\.finding))) }
+        if !losses.isEmpty { checks.append(CheckResult("MTU between nodes", findings: losses.map(\.finding))) }
         if status.apiFailure == nil, status.isReady {
-            trials += await TrialPods(node: self.node, causes: causes, leavingOut: losses.map(\.node)).run {
-                await surroundings.value
+            checks += await CanaryPods(node: self.node, causes: causes, leavingOut: losses.map(\.node)).run {
+                await targets.value
             }
         } else {
-            trials.append(Trial("pods", skipped: "they need the API and a node that is ready"))
+            checks.append(CheckResult("pods", skipped: "they need the API and a node that is ready"))
         }
-        return await trials + [surroundings.value.nameServers]
+        return await checks + [targets.value.nameServers]
     }
 
     private typealias Loss = (node: String, finding: Finding)
@@ -97,23 +97,23 @@ package struct ClusterCheck: Sendable {
         if self.node.options.isWorker, let host = self.node.options.endpoint?.host {
             peers = [("the control plane", host)]
         }
-        return await peers.shuffled().prefix(TrialPods.nodesMax).mapAtOnce { name, text -> Loss? in
+        return await peers.shuffled().prefix(CanaryPods.nodesMax).mapAtOnce { name, text -> Loss? in
             guard let address = IPAddress(text) else { return nil }
-            let result = await NetworkTrials.largePackets(mtu, from: nil, to: (name, address), causes: causes)
+            let result = await NetworkChecks.largePackets(mtu, from: nil, to: (name, address), causes: causes)
             return result.finding.map { (name, $0) }
         }.compactMap(\.self)
     }
 
     /// Checks from the first control plane that runs, which reaches all nodes, and adds the status of all machines.
-    private func trials(on cluster: LocalCluster) async -> [Trial] {
-        let status = await StatusSurvey(self.node.options, logger: self.node.logger).status()
-        let own = [Trial("status", "\(cluster.nodes.count) nodes", findings: status.attention)]
+    private func checks(on cluster: LocalCluster) async -> [CheckResult] {
+        let status = await StatusCollector(self.node.options, logger: self.node.logger).status()
+        let own = [CheckResult("status", "\(cluster.nodes.count) nodes", findings: status.attention)]
         guard let node = cluster.nodes.first(where: { $0.isControlPlane && $0.name == status.name }) else { return own }
         do {
-            let trials: [Trial] = try await node.report(of: "check", within: .seconds(180))
-            return own + trials.dropFirst()
+            let checks: [CheckResult] = try await node.report(of: "check", within: .seconds(180))
+            return own + checks.dropFirst()
         } catch {
-            return own + [Trial("pods", finding: node.silence(error))]
+            return own + [CheckResult("pods", finding: node.silence(error))]
         }
     }
 }

@@ -13,7 +13,7 @@ struct NetworkCauses: Sendable {
     /// The command that opens the tunnel's port in this machine's firewall, if it has one.
     var tunnelCommand: String?
 
-    /// A fault of the host that explains lost packets comes before any guess.
+    /// A problem of the host that explains lost packets comes before any guess.
     private func finding(_ what: String, cause: String, remedy: String) -> Finding {
         let known = self.host.networkFindings.first { !$0.what.hasPrefix("net.bridge.") }
         return Finding(.podNetwork, what, cause: known?.what ?? cause, steps: known?.steps ?? [.manual(remedy)])

@@ -37,12 +37,12 @@ package enum StorageEngine: String, CaseIterable, Sendable {
         ] + tools.map { Need.program($0, from: nil) }
     }
 
-    /// Returns the trial of a machine.
-    func trial(of host: StorageHost) -> Trial {
+    /// Returns the check of a machine.
+    func check(of host: StorageHost) -> CheckResult {
         let findings = self.needs.filter { !$0.isMet(host) }.map {
             Finding(.preflight, "\(self.title) needs \($0.what)", remedy: $0.remedy)
         }
-        return Trial(self.title, "its needs on this machine", findings: findings)
+        return CheckResult(self.title, "its needs on this machine", findings: findings)
     }
 
     /// Returns the drivers that have a pod on a node; none if the API does not tell.

@@ -48,9 +48,9 @@ package struct SampleWorkload {
             try await SampleImage.ensure(in: store, scratch: self.options.stateDirectory)
         }
         let service = try await self.console.step("sample workload") {
-            let keeper = ObjectKeeper(client: client)
-            try await keeper.keep(self.deployment) { $0 }
-            let service = try await keeper.keep(self.service) { $0 }
+            let reconciler = ObjectReconciler(client: client)
+            try await reconciler.keep(self.deployment) { $0 }
+            let service = try await reconciler.keep(self.service) { $0 }
             try await self.waitForReplicas(client)
             return service
         }
@@ -71,7 +71,7 @@ package struct SampleWorkload {
         throw BootstrapError(.notReady, "\(ready) of \(Self.replicas) replicas are ready after \(Self.startTime)")
     }
 
-    /// Runs the trials of `martlet check` from inside a replica, because the host reaches pods even where they reach
+    /// Runs the checks of `martlet check` from inside a replica, because the host reaches pods even where they reach
     /// nothing. Without a replica on this node, or beside a NetworkPolicy, the check makes pods of its own.
     private func tryNetwork(_ service: CoreV1.Service, _ client: KubernetesClient) async throws {
         let node = NodeQuestions(options: self.options, logger: self.logger)
@@ -84,16 +84,16 @@ package struct SampleWorkload {
         .items.filter { $0.status.phase == .running && $0.metadata.deletionTimestamp == nil }
         let own = pods.filter { $0.spec.nodeName == self.options.nodeName }
         let policies = try await client.list(NetworkingV1.NetworkPolicy.self, namespace: "default").items
-        let trials: [Trial]
+        let checks: [CheckResult]
         if policies.isEmpty, let name = own.first?.metadata.name,
             let pod = try await node.network(ofPod: name, namespace: "default")
         {
             func addresses(_ pod: CoreV1.Pod) -> [IPAddress] { pod.status.podIPs.compactMap { IPAddress($0.ip) } }
-            let network = NetworkTrials(pod: pod, causes: causes, timeout: .seconds(15))
+            let network = NetworkChecks(pod: pod, causes: causes, timeout: .seconds(15))
             let neighbours = own.dropFirst().flatMap(addresses)
             let address = IPAddress(service.spec.clusterIP)
             let remotes = pods.filter { $0.spec.nodeName != self.options.nodeName }.map {
-                NetworkTrials.Remote(
+                NetworkChecks.Remote(
                     node: $0.spec.nodeName,
                     nodeAddress: IPAddress($0.status.hostIP),
                     addresses: addresses($0)
@@ -102,11 +102,11 @@ package struct SampleWorkload {
             async let local = network.local(neighbours, service: address, servicePort: 80)
             async let across = network.across(remotes)
             async let dns = network.dns()
-            trials = await local + [across, dns]
+            checks = await local + [across, dns]
         } else {
-            trials = await TrialPods(node: node, causes: causes).run { Surroundings() }
+            checks = await CanaryPods(node: node, causes: causes).run { ProbeTargets() }
         }
-        let lines = trials.flatMap(\.findings).flatMap(\.lines).joined(separator: "\n")
+        let lines = checks.flatMap(\.findings).flatMap(\.lines).joined(separator: "\n")
         guard !lines.isEmpty else { return }
         self.console.line(lines)
         throw BootstrapError(.notReady, "the sample's pods have no working network: see the findings above")

@@ -51,7 +51,7 @@ struct HostFacts: Codable, Sendable {
     /// The HTTP proxy for image pulls, without its password.
     var httpProxy: String?
 
-    /// The faults that stop the pods' packets, and that therefore explain a failed probe.
+    /// The problems that stop the pods' packets, and that therefore explain a failed probe.
     var networkFindings: [Finding] {
         var findings = self.disabledSysctls.map { name in
             let isBridge = name.hasPrefix("net.bridge.")

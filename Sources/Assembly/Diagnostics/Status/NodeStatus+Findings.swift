@@ -25,7 +25,7 @@ extension NodeStatus {
     func findings(including reported: [Finding] = []) -> [Finding] {
         self.host.findings + self.unheardFindings + self.clockFindings + self.certificateFindings + self.diskFindings
             + self.storeFindings + self.supervisorFindings + self.componentFindings + self.nodeFindings + reported
-            + self.podFindings + self.loopFindings + (self.trials ?? []).flatMap(\.findings) + self.recordFindings
+            + self.podFindings + self.loopFindings + (self.checks ?? []).flatMap(\.findings) + self.recordFindings
     }
 
     /// True if the API says that this node is ready.
@@ -43,7 +43,7 @@ extension NodeStatus {
                 .loopStuck,
                 "\(names) \(loops.count == 1 ? "has" : "have") made no progress for \(age)",
                 cause: loops[0].blocker,
-                steps: [.wait("mend any other findings first, and see `martlet logs`; if it lasts, " + restart)]
+                steps: [.wait("fix any other findings first, and see `martlet logs`; if it lasts, " + restart)]
             )
         }
     }
@@ -55,7 +55,7 @@ extension NodeStatus {
         }
         guard let path = self.damagedLoopRecord else { return [] }
         let step = RemedyStep.run("rm \(path)")
-        return [Finding(.trialFailed, "the loops cannot be checked", cause: "their record is damaged", steps: [step])]
+        return [Finding(.checkFailed, "the loops cannot be checked", cause: "their record is damaged", steps: [step])]
     }
 
     private var diskFindings: [Finding] {
@@ -93,7 +93,7 @@ extension NodeStatus {
         guard let failure = self.apiFailure else { return findings + self.servingFindings + self.deletionFindings }
         // A full store fails the API's readiness check, although reads and deletions work.
         let isFull = self.store.contains { $0.spaceAlarm != nil }
-        if isFull, failure.contains(SurveyedMember.spaceAlarmName) { return findings }
+        if isFull, failure.contains(MemberReport.spaceAlarmName) { return findings }
         let what = "the API does not serve"
         guard self.role == NodeRole.worker.rawValue else {
             return findings + [
@@ -101,7 +101,7 @@ extension NodeStatus {
                     .apiUnavailable,
                     what,
                     cause: failure,
-                    steps: [.wait("mend the other findings first; then see `martlet logs`")]
+                    steps: [.wait("fix the other findings first; then see `martlet logs`")]
                 )
             ]
         }

@@ -58,7 +58,7 @@ extension NodeStatus {
     }
 
     /// Returns the steps for both clocks if a member is silent because a certificate seems invalid to either side.
-    private static func clockSteps(for member: SurveyedMember) -> [RemedyStep] {
+    private static func clockSteps(for member: MemberReport) -> [RemedyStep] {
         let reasons = ["certificate has expired or is not yet valid", "remote error: tls: "]
         return reasons.contains { member.failure?.contains($0) == true } ? Self.setClocks(hereAndOn: member.name) : []
     }
@@ -70,7 +70,7 @@ extension NodeStatus {
         return [RemedyStep(action: .restoreMachine, node: node, text: text), removal]
     }
 
-    private func finding(ofAnswering member: SurveyedMember) -> Finding? {
+    private func finding(ofAnswering member: MemberReport) -> Finding? {
         let name = "the store's member \(member.name)"
         let room = RemedyStep(
             action: .deleteObjects,
@@ -78,7 +78,7 @@ extension NodeStatus {
         )
         if member.isDamaged {
             let cause = member.alarms.joined(separator: "; ")
-            return Finding(.storeDamaged, "\(name) has damaged values", cause: cause, steps: self.mend(member))
+            return Finding(.storeDamaged, "\(name) has damaged values", cause: cause, steps: self.repairSteps(member))
         }
         if let alarm = member.spaceAlarm {
             // All members repeat an alarm.
@@ -103,7 +103,7 @@ extension NodeStatus {
                 let remedy = "run `martlet status` on the control plane that it names"
                 return Finding(.storeDamaged, "\(name) reports an error", cause: error, remedy: remedy)
             }
-            let step = RemedyStep.wait("mend the other findings; the members then elect a leader by themselves")
+            let step = RemedyStep.wait("fix the other findings; the members then elect a leader by themselves")
             return Finding(.quorumLost, "\(name) reports an error", cause: error, steps: [step])
         }
         guard self.isNearQuota(member), let size = member.sizeBytes, let quota = self.storeQuotaBytes else {
@@ -112,13 +112,13 @@ extension NodeStatus {
         return Finding(.storeFull, "\(name) uses \(size >> 20) MiB of its quota of \(quota >> 20)", steps: [room])
     }
 
-    private func isNearQuota(_ member: SurveyedMember) -> Bool {
+    private func isNearQuota(_ member: MemberReport) -> Bool {
         guard let size = member.sizeBytes, let quota = self.storeQuotaBytes else { return false }
         return size > quota / 10 * 9
     }
 
     /// Returns the steps for a member with damaged values.
-    private func mend(_ member: SurveyedMember) -> [RemedyStep] {
+    private func repairSteps(_ member: MemberReport) -> [RemedyStep] {
         if let sponsor = self.store.first(where: { $0.isSound && $0.knowsLeader }) {
             return self.remedies.rejoin(member.name == self.name ? nil : member.name, through: sponsor.name)
         }

@@ -76,18 +76,18 @@ extension NodeStatus {
     }
 
     private var checkedRows: [[String]] {
-        let trials = (self.loops.map { [Self.trial(of: $0)] } ?? []) + (self.trials ?? [])
-        return trials.map { ["\($0.outcome.symbol) \($0.name)", $0.outcome == .failed ? "" : $0.detail] }
+        let checks = (self.loops.map { [Self.check(of: $0)] } ?? []) + (self.checks ?? [])
+        return checks.map { ["\($0.outcome.symbol) \($0.name)", $0.outcome == .failed ? "" : $0.detail] }
     }
 
-    private static func trial(of loops: [LoopHealth]) -> Trial {
-        guard !loops.isEmpty else { return Trial("loops", skipped: "none has reported yet") }
-        var trial = Trial("loops", "none of \(loops.count) is stuck", finding: nil)
-        if loops.contains(where: \.isStuck) { trial.outcome = .failed }
-        return trial
+    private static func check(of loops: [LoopHealth]) -> CheckResult {
+        guard !loops.isEmpty else { return CheckResult("loops", skipped: "none has reported yet") }
+        var check = CheckResult("loops", "none of \(loops.count) is stuck", finding: nil)
+        if loops.contains(where: \.isStuck) { check.outcome = .failed }
+        return check
     }
 
-    private static func row(_ member: SurveyedMember) -> [String] {
+    private static func row(_ member: MemberReport) -> [String] {
         let part = member.isLeader ? "leader" : member.isLearner ? "learner" : "follower"
         let tenths = member.sizeBytes.map { $0 / ((1 << 20) / 10) }
         return [member.name, member.failure == nil ? part : "silent", tenths.map { "\($0 / 10).\($0 % 10) MiB" } ?? ""]
@@ -116,7 +116,7 @@ extension NodeStatus {
 
     private func text(_ record: FileRecord?) -> String {
         guard let record else { return "none" }
-        let remark = record.isGone == true ? ", which is no longer there" : ""
-        return "\(TextColumns.age(max(0, self.time &- record.time))) ago: \(record.path)\(remark)"
+        let note = record.isGone == true ? ", which is no longer there" : ""
+        return "\(TextColumns.age(max(0, self.time &- record.time))) ago: \(record.path)\(note)"
     }
 }

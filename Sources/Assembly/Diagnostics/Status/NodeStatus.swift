@@ -66,7 +66,7 @@ struct NodeStatus: Codable, Sendable {
     var isNodeDeleted = false
     /// The directory of the store, of the volumes or of all data, if its disk hangs.
     var hungDirectory: String?
-    var store: [SurveyedMember] = []
+    var store: [MemberReport] = []
     var storeQuotaBytes: Int64?
     /// Nil if the API does not serve. The retention is zero if the history is turned off.
     var history: History?
@@ -99,7 +99,7 @@ struct NodeStatus: Codable, Sendable {
     /// The path of the loops' record, if it cannot be read.
     var damagedLoopRecord: String?
     /// The things that were tried; nil unless the API serves and the node is ready.
-    var trials: [Trial]?
+    var checks: [CheckResult]?
     /// The facts that the commands in remedies are made of.
     var remedies = Remedies()
     var attention: [Finding] = []

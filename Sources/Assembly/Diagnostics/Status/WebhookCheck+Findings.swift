@@ -3,10 +3,10 @@ internal import KubernetesAPI
 internal import Reporting
 
 extension [WebhookCheck] {
-    /// The findings about the webhooks that cannot be called. Those with the same fault share one.
+    /// The findings about the webhooks that cannot be called. Those with the same problem share one.
     var findings: [Finding] {
-        self.compactMap(\.failure).distinct.flatMap { fault in
-            let failing = self.filter { $0.failure == fault }
+        self.compactMap(\.failure).distinct.flatMap { defect in
+            let failing = self.filter { $0.failure == defect }
             let admission = failing.filter { $0.configuration != nil }
             let conversion = failing.filter { $0.configuration == nil }
             return [admission.admissionFinding, conversion.conversionFinding].compactMap(\.self)

@@ -38,7 +38,7 @@ package final class BundleStore: Sendable {
     func directory(of bundle: FileBundle, restoringLostFiles: Bool) throws -> String {
         try self.held.withLock { held in
             if let held {
-                // A process that has given up root can mend nothing.
+                // A process that has given up root can repair nothing.
                 guard getuid() == 0 else { return held.directory }
                 if Self.isUnpacked(held.directory, checkingEachFile: restoringLostFiles) { return held.directory }
             }

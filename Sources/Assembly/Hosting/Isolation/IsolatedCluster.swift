@@ -153,7 +153,7 @@ package struct IsolatedCluster {
         }
         try cgroup?.enter()
         if !isRunning {
-            try NamespaceKeeper(files: self.files, hasCgroup: scope != nil).start(holding: lock)
+            try NamespaceHolder(files: self.files, hasCgroup: scope != nil).start(holding: lock)
             if let scope { try ControlGroups.delegate(scope) }
         }
         try cgroup?.delegate()
@@ -225,7 +225,7 @@ package struct IsolatedCluster {
     private var isIdle: Bool {
         // A shim that was just told to end takes a moment.
         let milliseconds: Int32 = self.purpose == .stop || self.purpose == .remove ? 1000 : 0
-        let others = ProcessTree.all.filter { ![1, getpid()].contains($0.pid) && $0.name != NamespaceKeeper.connector }
+        let others = ProcessTree.all.filter { ![1, getpid()].contains($0.pid) && $0.name != NamespaceHolder.connector }
         return others.allSatisfy { (try? ProcessHandle(pid: $0.pid)?.waitForExit(milliseconds: milliseconds)) != false }
     }
 

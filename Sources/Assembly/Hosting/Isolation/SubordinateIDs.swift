@@ -65,7 +65,7 @@ struct SubordinateIDs {
 
     /// Moves this process into a new user namespace, and waits until its parent has called `map`.
     static func enterNamespace(mappedBy parent: Descriptor) throws {
-        try Self.explainingRefusal { try CurrentProcess.unshare(.users) }
+        try Self.explainingDenial { try CurrentProcess.unshare(.users) }
         try parent.sendByte()
         try parent.waitForByte()
     }
@@ -80,14 +80,14 @@ struct SubordinateIDs {
                 collectsErrors: true
             )
             guard outcome.status != 0 else { continue }
-            let complaint = String(decoding: outcome.errors, as: UTF8.self).parts("\n").joined(separator: " ")
-            throw BootstrapError(.notPermitted, "\(complaint): check that \(program.path) may run as set-user-ID root")
+            let errorText = String(decoding: outcome.errors, as: UTF8.self).parts("\n").joined(separator: " ")
+            throw BootstrapError(.notPermitted, "\(errorText): check that \(program.path) may run as set-user-ID root")
         }
         try child.channel.sendByte()
     }
 
     /// Runs a step that needs the rights of a user namespace, which distributions withhold in several ways.
-    static func explainingRefusal(_ step: () throws -> Void) throws {
+    static func explainingDenial(_ step: () throws -> Void) throws {
         do {
             try step()
         } catch let error as SyscallError where [EPERM, EACCES, ENOSPC, EINVAL].contains(error.errno) {

@@ -47,7 +47,7 @@ package struct ClusterCreation {
             try home.sweep(afterUnlockOf: directory)
             let files = IsolatedFiles(directory: directory, in: home)
             try self.fill(files)
-            let arguments = try home.inTurn {
+            let arguments = try home.withLock {
                 try self.claimNameAndPorts(for: files, prefersUsualPorts: prefersUsualPorts)
             }
             let outcome = Swift.Result {

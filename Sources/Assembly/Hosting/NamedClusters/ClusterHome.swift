@@ -143,7 +143,7 @@ package struct ClusterHome: Sendable {
     }
 
     /// Runs `body` while no other command adds a directory, or chooses ports.
-    func inTurn<Result>(_ body: () throws -> Result) throws -> Result {
+    func withLock<Result>(_ body: () throws -> Result) throws -> Result {
         try Descriptor(path: self.directory, [.readOnly, .directory]).whileLocked(body)
     }
 
@@ -151,7 +151,7 @@ package struct ClusterHome: Sendable {
     /// that ends without having moved it, or if this process is killed, it is removed.
     func withUnfinishedDirectory<Result>(_ body: (_ path: String) throws -> Result) throws -> Result {
         let path = "\(self.unfinished)/\(RandomText.token())"
-        let lock = try self.inTurn {
+        let lock = try self.withLock {
             try Files.makeRestricted(path)
             let lock = try Descriptor(path: path, [.readOnly, .directory])
             try lock.lockWaiting()
@@ -188,7 +188,7 @@ package struct ClusterHome: Sendable {
         func attempt(_ path: String, _ remove: () throws -> Void) {
             do {
                 guard let lock = try? Descriptor(path: path, [.readOnly, .directory]),
-                    try self.inTurn(lock.lock), lock.isStill(at: path)
+                    try self.withLock(lock.lock), lock.isStill(at: path)
                 else { return }
                 try withExtendedLifetime(lock, remove)
             } catch {
@@ -240,7 +240,7 @@ package struct ClusterHome: Sendable {
         let cache = try ImageStore(directory: self.imageCache)
         let before = try cache.usage().bytes
         // No directory may move from one of the folders to another while they are read.
-        try cache.withoutIngests { try self.inTurn { try cache.pruneCache(of: self.imageStores()) } }
+        try cache.withoutIngests { try self.withLock { try cache.pruneCache(of: self.imageStores()) } }
         let after = try cache.usage().bytes
         console.line("The image cache of your clusters has \(after >> 20) MiB, and had \(before >> 20) MiB.")
     }

@@ -25,8 +25,8 @@ package struct ImageLoad {
     package init(cluster name: String?, dataDirectory: String?) throws {
         self.dataDirectory = dataDirectory
         let chosen = name ?? (dataDirectory == nil ? ClusterHome.clusterOfContext : nil)
-        if chosen == nil, dataDirectory == nil, let remark = IsolatedCluster.missingChoice {
-            throw BootstrapError(.badOption, remark)
+        if chosen == nil, dataDirectory == nil, let note = IsolatedCluster.missingChoice {
+            throw BootstrapError(.badOption, note)
         }
         self.cluster = try chosen.map { try ClusterHome().cluster(named: $0) }
     }

@@ -15,7 +15,7 @@ struct KindConfiguration {
     private let path: String
     private let document: JSONValue
     private var result = ClusterRequest()
-    private var refusals: [String] = []
+    private var problems: [String] = []
 
     /// Returns nil for a file that is not kind's.
     init?(path: String) {
@@ -32,8 +32,8 @@ struct KindConfiguration {
     func request() throws -> ClusterRequest {
         var reader = self
         reader.readCluster()
-        guard reader.refusals.isEmpty else {
-            let lines = reader.refusals.map { "\n  - \($0)" }.joined()
+        guard reader.problems.isEmpty else {
+            let lines = reader.problems.map { "\n  - \($0)" }.joined()
             throw BootstrapError(.badOption, "\(self.path) has settings of kind that Martlet cannot honour:\(lines)")
         }
         return reader.result
@@ -186,7 +186,7 @@ struct KindConfiguration {
 
     // MARK: Reading values
 
-    private mutating func refuse(_ field: String, _ reason: String) { self.refusals.append("\(field): \(reason)") }
+    private mutating func refuse(_ field: String, _ reason: String) { self.problems.append("\(field): \(reason)") }
 
     private mutating func set(_ flag: String, to text: String, from field: String) {
         do {

@@ -58,12 +58,12 @@ package struct NamedCluster {
     ///   - arguments: flags of `martlet up` that change its settings.
     ///   - podTimeout: the longest wait for its pods.
     package func start(_ arguments: [String], podTimeout: Duration, console: Console) throws {
-        try self.inTurn { try self.boot(arguments, podTimeout: podTimeout, console: console) }
+        try self.withLock { try self.boot(arguments, podTimeout: podTimeout, console: console) }
         try self.announce(on: console)
     }
 
     /// Runs `body` while no other command starts or saves the cluster.
-    func inTurn(_ body: () throws -> Void) throws {
+    func withLock(_ body: () throws -> Void) throws {
         try Descriptor(path: self.files.data + "/turn", [.readOnly, .create], mode: 0o600).whileLocked(body)
     }
 
@@ -87,7 +87,7 @@ package struct NamedCluster {
     /// Gives a stopped cluster other ports for those of its automatic ones that are taken, or were lost.
     private func replaceTakenPorts() throws {
         guard try self.files.findFirstProcess() == nil else { return }
-        try self.home.inTurn {
+        try self.home.withLock {
             var record = try self.record()
             var choice = try PortChoice(in: self.home)
             // Images are named by the registry's port, so only the user may change that one.

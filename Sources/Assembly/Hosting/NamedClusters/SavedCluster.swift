@@ -39,7 +39,7 @@ package struct SavedCluster {
     ///   - replacing: true to replace a saved cluster of this name, which stays if saving fails.
     ///   - podTimeout: the longest wait for the pods after that start.
     package func save(_ cluster: NamedCluster, replacing: Bool, podTimeout: Duration, console: Console) throws {
-        try cluster.inTurn {
+        try cluster.withLock {
             try self.checkIsFree(orReplacing: replacing)
             try self.home.checkHasRoom(or: "nothing was saved")
             let wasRunning = cluster.isRunning
@@ -81,7 +81,7 @@ package struct SavedCluster {
         let former = Files.exists(self.directory) ? try self.lock(shared: false) : nil
         defer { withExtendedLifetime(former) {} }
         try self.home.withUnfinishedDirectory { place in
-            try self.home.inTurn {
+            try self.home.withLock {
                 if former != nil { try Files.rename(self.directory, to: place + "/old") }
                 try Files.rename(copy, to: self.directory)
             }

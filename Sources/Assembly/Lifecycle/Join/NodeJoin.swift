@@ -79,7 +79,7 @@ package struct NodeJoin {
         if try await self.isRunningAlready(own, logger: logger) {
             return console.line("This node has joined already and is ready; nothing to do.")
         }
-        let client = endpoint.client(trust: .authorities(pem: info.authorityPEM), token: token)
+        let client = endpoint.client(trust: .authorities(pem: info.caPEM), token: token)
         let invitation = try await KubernetesClient.with(client, logger: logger) { [own] client in
             try await Self.checkIsFree(own, isKnown: isKnown, client: client)
             var invitation = Invitation(configuration: try await SharedConfiguration(client))
@@ -114,7 +114,7 @@ package struct NodeJoin {
             try layout.apiServers.write([])
             try await console.step("TLS bootstrap") {
                 try await WorkerIdentity(options: options, logger: logger)
-                    .bootstrap(at: endpoint, token: token, authorityPEM: info.authorityPEM)
+                    .bootstrap(at: endpoint, token: token, caPEM: info.caPEM)
             }
         }
         try await operation?.finish()
@@ -215,10 +215,10 @@ package struct NodeJoin {
     private func hasJoinedBefore(_ own: ClusterOptions, _ info: ClusterInfo) throws -> Bool {
         let layout = ClusterLayout(own)
         let worker = WorkerIdentity(options: own, logger: self.logger)
-        let former = try KeyFile.read("\(layout.pki)/ca.crt") ?? worker.knownAuthorityPEM
-        let known = Set(try PublicKeyPin.all(in: former ?? info.authorityPEM).map(\.hash))
+        let former = try KeyFile.read("\(layout.pki)/ca.crt") ?? worker.knownCAPEM
+        let known = Set(try PublicKeyPin.all(in: former ?? info.caPEM).map(\.hash))
         guard
-            try self.trustNewCa || PublicKeyPin.all(in: info.authorityPEM).contains(where: { known.contains($0.hash) })
+            try self.trustNewCa || PublicKeyPin.all(in: info.caPEM).contains(where: { known.contains($0.hash) })
         else {
             throw BootstrapError(
                 .badOption,

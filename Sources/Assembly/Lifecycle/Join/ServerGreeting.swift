@@ -44,8 +44,8 @@ package struct ServerGreeting: Sendable {
         if let server = self.minorVersion, let own = VersionSkew.minor(in: ProductVersion.kubernetes) {
             problems[.versionSkew] =
                 asControlPlane
-                ? VersionSkew.objections(from: server, to: own, controlPlanes: [:], workers: [:])
-                : [VersionSkew.objection(kubelet: own, server: server)].compactMap(\.self)
+                ? VersionSkew.blockers(from: server, to: own, controlPlanes: [:], workers: [:])
+                : [VersionSkew.blocker(kubelet: own, server: server)].compactMap(\.self)
         }
         return problems
     }

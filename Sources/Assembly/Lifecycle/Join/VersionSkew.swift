@@ -14,7 +14,7 @@ package enum VersionSkew {
     }
 
     /// The reason why such a kubelet may not talk to such an API server; nil if it may.
-    package static func objection(kubelet: Int, server: Int) -> String? {
+    package static func blocker(kubelet: Int, server: Int) -> String? {
         let pair = "a kubelet of v1.\(kubelet) and an API server of v1.\(server)"
         if kubelet > server { return "\(pair): the kubelet may not be newer; upgrade the control planes first" }
         guard server - kubelet > Self.kubeletLagMax else { return nil }
@@ -22,7 +22,7 @@ package enum VersionSkew {
     }
 
     /// The reason why a node may not go from one program to another, given their `--version`; nil if it may.
-    package static func objection(toDataFormatOf new: String, after old: String) -> String? {
+    package static func blocker(toDataFormatOf new: String, after old: String) -> String? {
         let newFormat = ProgramVersion.dataFormat(in: new)
         let oldFormat = ProgramVersion.dataFormat(in: old)
         guard newFormat < oldFormat else { return nil }
@@ -34,7 +34,7 @@ package enum VersionSkew {
     /// - Parameters:
     ///   - controlPlanes: the versions of the other control planes, by name.
     ///   - workers: the versions of the workers, by name.
-    package static func objections(from old: Int, to new: Int, controlPlanes: [String: Int], workers: [String: Int])
+    package static func blockers(from old: Int, to new: Int, controlPlanes: [String: Int], workers: [String: Int])
         -> [String]
     {
         let skip = "v1.\(old) to v1.\(new) skips a minor version: go through each in turn"
@@ -42,7 +42,7 @@ package enum VersionSkew {
             "\($0.key): API servers of v1.\($0.value) and v1.\(new) are more than one minor version apart"
         }
         let kubelets = workers.compactMap { name, version in
-            Self.objection(kubelet: version, server: new).map { "\(name): \($0)" }
+            Self.blocker(kubelet: version, server: new).map { "\(name): \($0)" }
         }
         return (Self.areAdjacent(old, new) ? [] : [skip]) + (apart + kubelets).sorted()
     }

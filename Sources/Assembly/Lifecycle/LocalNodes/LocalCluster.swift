@@ -463,7 +463,7 @@ package struct LocalCluster: Sendable {
             "address replace \(own)/\(network.prefixLength) dev \(self.bridge)\n"
         }
         try await ip.run(["-batch", "-"], input: addresses.joined() + "link set \(self.bridge) up\n")
-        try await LocalClusterKeeper.start(for: self, console: console)
+        try await LocalClusterReconciler.start(for: self, console: console)
     }
 
     /// Writes a copy of the first control plane's kubeconfig, with the address at which the host reaches the API.

@@ -181,8 +181,8 @@ package struct LocalNode: Sendable {
         } catch let error as ProgramError {
             // A start in the background prints its reason among its steps, which are not shown here.
             let record = FindingRecord(ClusterLayout(self.options), .start)
-            if arguments.first == "up", let refusal = record.findings.first {
-                throw BootstrapError(.process, refusal.on(self.name))
+            if arguments.first == "up", let finding = record.findings.first {
+                throw BootstrapError(.process, finding.on(self.name))
             }
             let cause = BootstrapError.message(in: error.errorOutput) ?? error.description
             throw BootstrapError(.process, "\(self.name): \(cause)")

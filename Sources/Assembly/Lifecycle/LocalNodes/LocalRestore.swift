@@ -43,7 +43,7 @@ struct LocalRestore {
                 unpackingSnapshotTo: snapshot
             )
         }
-        try await archive.warnOfFaults(on: console, replacesNode: true)
+        try await archive.warnOfDefects(on: console, replacesNode: true)
         let node = try self.node(for: archive)
         let others = try self.volumesOfOthers(in: archive.file)
         let installed = (try? InstalledNode.options(in: node.options.dataDirectory)) ?? node.options
@@ -53,7 +53,7 @@ struct LocalRestore {
         }
         let scope = RestorePlan.scope(replacesVolumes: self.volumes)
         console.line("This stops all nodes with their pods, and takes \(scope) back to the backup.")
-        try self.confirmation.ask(console, refusal: "nothing was changed")
+        try self.confirmation.ask(console, ifDeclined: "nothing was changed")
         try await self.operation.begin("unpack the backup", leaving: .settled)
         defer { for volumes in others { volumes.discardStaged() } }
         for volumes in others { try await volumes.stage(console: console) }
@@ -72,8 +72,8 @@ struct LocalRestore {
         }
         for volumes in others { volumes.adopt(console: console) }
         for worker in self.cluster.nodes where !worker.isControlPlane { try BackupSeries.end(of: worker.options) }
-        if !self.volumes, others.contains(where: { !$0.present.isEmpty }), !report.contains(RestorePlan.keptRemark) {
-            console.line(RestorePlan.keptRemark)
+        if !self.volumes, others.contains(where: { !$0.present.isEmpty }), !report.contains(RestorePlan.keptNote) {
+            console.line(RestorePlan.keptNote)
         }
         try await self.operation.begin("join the other nodes", leaving: .unstartable)
         try await self.cluster.join(self.cluster.nodes.filter { $0.name != node.name }, through: node, console: console)

@@ -14,7 +14,7 @@ package struct LogQuery: Sendable {
     /// The names of the work that belongs to no `NodeComponent`.
     private static let otherNames = [
         "backup", "balancer", "certificate-renewal", Console.component, "control-plane", "default-objects",
-        "deputy",
+        "privileged-helper",
         "leader-election", "manifests", "membership", "node", "shared-keys", "supervisor",
         "virtual-ip",
     ]

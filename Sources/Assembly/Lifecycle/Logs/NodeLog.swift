@@ -106,7 +106,7 @@ package struct NodeLog: Sendable {
     /// Throws if this is the host of local nodes, and the query is for more than the host's own process logs.
     private func checkHasComponent(of query: LogQuery) throws {
         guard let node = LocalCluster(self.options)?.nodes.first,
-            !LocalClusterKeeper.components.contains(query.component ?? "")
+            !LocalClusterReconciler.components.contains(query.component ?? "")
         else { return }
         throw BootstrapError(
             .badOption,

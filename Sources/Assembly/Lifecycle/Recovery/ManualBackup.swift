@@ -69,7 +69,7 @@ package struct ManualBackup {
         if let retention { try series?.prune(keeping: retention) }
         Console().line("saved \(file.summary(countsNoVolumes: self.volumes)) in \(path)")
         let omissions = self.volumes && store != nil ? await self.omissions(in: file, of: nodes, options) : []
-        self.report(warnings + omissions + [series?.remarkOnOthers].compactMap(\.self), options, nodes: nodes)
+        self.report(warnings + omissions + [series?.noteOnOthers].compactMap(\.self), options, nodes: nodes)
     }
 
     /// Prints the warnings, and what else the backup lacks.

@@ -90,7 +90,7 @@ package struct NodeRestore {
             ).run(configuration, console: console)
         }
         guard own.localShape == nil else {
-            throw own.localNodes.$count.refusal(
+            throw own.localNodes.$count.error(
                 "is only for `martlet up`: make that cluster first, and then restore into it"
             )
         }
@@ -101,7 +101,7 @@ package struct NodeRestore {
         let archive = try await console.step("archive") {
             try BackupArchive(path: self.path, key: self.key, unpackingSnapshotTo: snapshot, hashesSnapshot: false)
         }
-        try await archive.warnOfFaults(on: console, replacesNode: installed != nil)
+        try await archive.warnOfDefects(on: console, replacesNode: installed != nil)
         let plan = try self.plan(archive, own: own, isNamed: configuration.isAsked(\.node.$name), installed: installed)
         var record = try Self.record(configuration, own: own, backup: archive.record)
         record.settings[\.node.$name] = plan.nodeName
@@ -115,7 +115,7 @@ package struct NodeRestore {
             console.line("The backup is of an external etcd. The restored cluster has the built-in store instead.")
         }
         if own.backupSchedule == nil, archive.record.settings[\.backups.$directory] != nil {
-            console.line(Self.remark(onScheduleOf: options))
+            console.line(Self.note(onScheduleOf: options))
         }
         if plan.nodeName != own.nodeName, plan.nodeName != installed?.nodeName {
             let reason = archive.volumes.isEmpty ? "; --node-name chooses another" : ", to which its volumes are bound"
@@ -127,7 +127,9 @@ package struct NodeRestore {
         }
         let diskWarning = DataDiskRecord(dataDirectory: options.dataDirectory).warning
         if let diskWarning { console.line(diskWarning) }
-        if installed != nil || diskWarning != nil { try self.confirmation.ask(console, refusal: "nothing was changed") }
+        if installed != nil || diskWarning != nil {
+            try self.confirmation.ask(console, ifDeclined: "nothing was changed")
+        }
         // Another control plane that keeps its name has no volumes in the backup.
         let root = ClusterLayout(options).volumes
         let volumes = try VolumeRestoration(from: archive.file, of: plan.nodeName, into: root, replaces: self.volumes)
@@ -143,13 +145,13 @@ package struct NodeRestore {
         ).run(as: options)
         try await operation.finish()
         try await options.startInBackground(console: console, logger: logger)
-        if !self.volumes, !volumes.present.isEmpty { console.line(RestorePlan.keptRemark) }
+        if !self.volumes, !volumes.present.isEmpty { console.line(RestorePlan.keptNote) }
         try await Self.report(plan, options, restored: volumes, console: console, logger: logger)
         if let failure = VolumeRestoration.failure(among: [volumes]) { throw failure }
     }
 
     /// Says what has become of the schedule of the node that made the backup.
-    private static func remark(onScheduleOf options: ClusterOptions) -> String {
+    private static func note(onScheduleOf options: ClusterOptions) -> String {
         guard let schedule = options.backupSchedule else {
             return "This machine makes no scheduled backups, since it has another endpoint: --backup-dir turns them on."
         }

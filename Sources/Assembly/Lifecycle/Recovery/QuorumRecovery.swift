@@ -48,7 +48,7 @@ package struct QuorumRecovery {
         async let strangers = membership.othersWithAnotherCA()
         async let successorCheck: Void = options.checkHasNoSuccessor(logger: logger)
         let hasQuorum = try await console.step("looking for a quorum") { await membership.hasQuorum() }
-        let isSuperseded = if case .superseded? = StoreRecord(layout).fault(of: options) { true } else { false }
+        let isSuperseded = if case .superseded? = StoreRecord(layout).failure(of: options) { true } else { false }
         guard !hasQuorum else {
             let advice =
                 isSuperseded
@@ -75,7 +75,7 @@ package struct QuorumRecovery {
               all writes that they acknowledged while \(options.nodeName) was off, cut off or behind
             """
         )
-        try self.confirmation.ask(console, refusal: "nothing was changed")
+        try self.confirmation.ask(console, ifDeclined: "nothing was changed")
         try await operation.begin("stop the node")
         try await ProcessLock.endHolder(path: layout.pidFile)
         try await operation.begin("start as the only member")

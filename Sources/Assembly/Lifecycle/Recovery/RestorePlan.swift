@@ -8,7 +8,7 @@ internal import VolumeCopies
 /// which are bound to the name of their node. It does no I/O.
 struct RestorePlan: Equatable {
     /// The sentence for a restore that has left volumes as they are.
-    static let keptRemark = "The volumes on this machine kept their present data; --volumes takes the backup's instead."
+    static let keptNote = "The volumes on this machine kept their present data; --volumes takes the backup's instead."
 
     /// Returns what a restore takes back, for the question before it.
     static func scope(replacesVolumes: Bool) -> String { replacesVolumes ? "all objects and volumes" : "all objects" }

@@ -29,7 +29,7 @@ struct RivalSearch {
     func check() async throws {
         async let watcher = self.controlPlaneThatKnowsThisMachine()
         let isServed = await self.options.isEndpointServed(
-            trusting: self.archive.keys.authorityPEM,
+            trusting: self.archive.keys.caPEM,
             logger: self.logger
         )
         let (place, advice): (String, String)
@@ -37,9 +37,9 @@ struct RivalSearch {
             place = address
             advice = BootstrapError.joiningAdvice
         } else if isServed, let endpoint = self.options.endpoint {
-            let trial = "To try the backup beside it, give this machine's address as --control-plane-endpoint"
+            let rehearsal = "To try the backup beside it, give this machine's address as --control-plane-endpoint"
             place = "\(endpoint)"
-            advice = self.installed?.isWorker == false ? BootstrapError.joiningAdvice : trial
+            advice = self.installed?.isWorker == false ? BootstrapError.joiningAdvice : rehearsal
         } else {
             return
         }
@@ -74,7 +74,7 @@ struct RivalSearch {
     private func nodes(at server: ControlPlaneEndpoint) async throws -> [CoreV1.Node] {
         let keys = self.archive.keys
         let authority = try CertificateAuthority(
-            certificatePEM: keys.authorityPEM,
+            certificatePEM: keys.caPEM,
             privateKeyPEM: keys.files["ca.key"] ?? ""
         )
         let pair = try authority.issue(
@@ -82,7 +82,7 @@ struct RivalSearch {
             now: SystemWallClock().now()
         )
         let tls = TLSClientConfiguration(
-            trust: .authorities(pem: keys.authorityPEM),
+            trust: .authorities(pem: keys.caPEM),
             certificateChainPEM: pair.certificatePEM,
             privateKeyPEM: pair.privateKeyPEM,
             serverName: "kubernetes"

@@ -33,7 +33,7 @@ struct WorkerRestore {
             try BackupFile(path: self.path, key: self.key, snapshot: nil)
         }
         if let warning = file.keyWarning { self.console.line(warning) }
-        for fault in await file.faults() { self.console.line("Warning: the backup is incomplete: \(fault).") }
+        for defect in await file.defects() { self.console.line("Warning: the backup is incomplete: \(defect).") }
         let directory = configuration.dataDirectory
         let last = try? InstalledNode.options(in: directory)
         if let cluster = last.flatMap(LocalCluster.init) {
@@ -74,7 +74,7 @@ struct WorkerRestore {
             volumes.adopt(console: self.console)
         }
         self.console.line("Restored \(volumes.unpacked.count) of the volumes and snapshots of \(name) in \(root).")
-        if !self.replaces, !volumes.present.isEmpty { self.console.line(RestorePlan.keptRemark) }
+        if !self.replaces, !volumes.present.isEmpty { self.console.line(RestorePlan.keptNote) }
         if installed == nil {
             self.console.line(
                 "To use them, join this machine as \(name), with the line that `martlet token create --node-name "
@@ -96,7 +96,7 @@ struct WorkerRestore {
     private func confirm(_ warnings: [String]) throws {
         guard !warnings.isEmpty else { return }
         for warning in warnings { self.console.line(warning) }
-        try self.confirmation.ask(self.console, refusal: "nothing was changed")
+        try self.confirmation.ask(self.console, ifDeclined: "nothing was changed")
     }
 
     private func stop(_ node: ClusterOptions) async throws {

@@ -18,7 +18,7 @@ package struct Removal: Sendable {
         if !lines.isEmpty {
             console.line(heading)
             for line in lines { console.line("  \(line)") }
-            try self.confirmation.ask(console, refusal: "nothing was removed")
+            try self.confirmation.ask(console, ifDeclined: "nothing was removed")
         }
         guard !self.deleteVolumes, !plan.volumes.isEmpty, self.confirmation.isInteractive else {
             return self.deleteVolumes

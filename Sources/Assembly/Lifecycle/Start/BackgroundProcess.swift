@@ -54,7 +54,7 @@ package struct BackgroundProcess {
                 self.show(&follower)
                 throw BootstrapError(
                     .process,
-                    "the cluster exited during startup: mend the error at the end of its log, and run this command "
+                    "the cluster exited during startup: fix the error at the end of its log, and run this command "
                         + "again. Its log is \(self.layout.logFile)"
                 )
             }

@@ -62,25 +62,35 @@ package struct ForegroundCluster {
         SystemCgroup.join(self.options.systemCgroupName)
         let role = self.options.isWorker ? "worker" : self.options.role == .single ? "cluster" : "control plane"
         self.console.line("Starting a \(role) on \(self.options.nodeName) (\(self.options.nodeAddress))")
-        for remark in self.configuration.choices + self.configuration.remarks { self.console.line("Note: \(remark)") }
+        for note in self.configuration.choices + self.configuration.notes { self.console.line("Note: \(note)") }
         for warning in KernelRequirements.warnings(self.options) { self.console.line("Warning: \(warning)") }
         for line in NodeProxies(ClusterLayout(self.options)).summary { self.console.line(line) }
         BackupSchedule.reviewAtStart(for: self.options, console: self.console)
         for topic in FindingRecord.Topic.allCases where topic != .backup {
             FindingRecord(ClusterLayout(self.options), topic).write([])
         }
-        StoreRecord(ClusterLayout(self.options)).lastFault = nil
-        let board = try ProcessBoard()
+        StoreRecord(ClusterLayout(self.options)).lastFailure = nil
+        let processTable = try ProcessTable()
         // The clock is created before the forks, so that the timers of all processes fire together.
         let clock = CoalescingClock.system
         var isFirst = true
         var listener = self.listener
-        let supervisor = ProcessSupervisor(self.options, board: board, log: self.rotation, logger: self.logger)
+        let supervisor = ProcessSupervisor(
+            self.options,
+            processTable: processTable,
+            log: self.rotation,
+            logger: self.logger
+        )
         try supervisor.run { role in
             var options = supervisor.options
             if !isFirst { options.forcesNewCluster = false }
             if let listener { InheritedListeners.add(descriptor: listener, port: options.apiServer.port) }
-            let process = NodeProcess(role: role, board: board, console: self.console, logger: self.logger)
+            let process = NodeProcess(
+                role: role,
+                processTable: processTable,
+                console: self.console,
+                logger: self.logger
+            )
             let jail = try process.prepare(options, log: self.rotation, listener: listener)
             AsyncMain.run { [options, rotation] in
                 try await process.run(options, in: jail, log: rotation, clock: clock)

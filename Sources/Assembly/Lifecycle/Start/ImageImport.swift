@@ -45,7 +45,7 @@ package final class ImageImport: Sendable {
     }
 
     /// Tells the user of a worker, on standard error, what the other nodes need in order to take its images.
-    package static func remarkOnSharing(in dataDirectory: String) {
+    package static func noteOnSharing(in dataDirectory: String) {
         guard let options = try? InstalledNode.options(in: dataDirectory), options.isWorker, options.sharesImages,
             options.runtime.imageSharing == .strict
         else { return }

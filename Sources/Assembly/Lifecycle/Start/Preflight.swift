@@ -76,7 +76,7 @@ package struct Preflight {
                 return Finding(.preflight, what, steps: [.run(command)])
             }
         } catch {
-            return [Finding(refusal: error, start: Remedies(self.options).start)]
+            return [Finding(startError: error, start: Remedies(self.options).start)]
         }
     }
 

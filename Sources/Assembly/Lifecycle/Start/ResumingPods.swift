@@ -36,18 +36,18 @@ package struct ResumingPods: Sendable {
     package func wait(atMost timeout: Duration, console: Console) async throws {
         let configuration = try ClientConfiguration(Kubeconfig.connection(at: self.kubeconfig), userAgent: "martlet")
         let client = try KubernetesClient(configuration, logger: Logger(label: "martlet"))
-        var obstacle: String?
+        var blocker: String?
         try await client.shutdown {
             try await becomesTrue(within: timeout, every: Self.pollInterval) {
-                obstacle = await self.obstacle(client)
-                return obstacle == nil
+                blocker = await self.blocker(client)
+                return blocker == nil
             }
             let ports = (try? await self.servedPorts(client)) ?? []
             try await becomesTrue(within: min(timeout, Self.portTimeout), every: Self.pollInterval) {
                 ports.isSubset(of: PublicationRecord.read(self.host)?.entries.map(\.mapping.nodePort) ?? [])
             }
         }
-        if let obstacle { console.line("Warning: \(obstacle)") }
+        if let blocker { console.line("Warning: \(blocker)") }
         for finding in PublicationRecord.read(self.host)?.findings ?? [] { console.line("Warning: \(finding.message)") }
     }
 
@@ -64,7 +64,7 @@ package struct ResumingPods: Sendable {
         return ports
     }
 
-    private func obstacle(_ client: KubernetesClient) async -> String? {
+    private func blocker(_ client: KubernetesClient) async -> String? {
         do {
             let starting = try await client.list(CoreV1.Pod.self).items.filter(self.isStarting)
             guard !starting.isEmpty else { return nil }

@@ -151,7 +151,7 @@ extension ServiceUnit {
         do {
             try await console.step(Self.name) {
                 // The start of the installed program has deleted any that was on trial.
-                try Self.setTrial(of: nil)
+                try Self.setProvisional(of: nil)
                 try await self.manager.setEnabled(true, Self.name)
                 try await self.manager.start(Self.name, timeout: Self.startTimeout)
                 // The unit only starts local nodes, and leaves those alone that run.
@@ -169,7 +169,7 @@ extension ServiceUnit {
             guard ProcessLock.holder(path: ClusterLayout(self.options).pidFile) != nil else {
                 throw BootstrapError(
                     .process,
-                    "the node is set up, but \(Self.name) cannot run it. Mend what `martlet logs` names, which may be "
+                    "the node is set up, but \(Self.name) cannot run it. Fix what `martlet logs` names, which may be "
                         + "in /etc/default/martlet, and run `systemctl restart martlet`"
                 )
             }

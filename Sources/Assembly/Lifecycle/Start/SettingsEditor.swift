@@ -48,7 +48,7 @@ package struct SettingsEditor {
             return entry.origin.place ?? (saved.entries[setting] == nil ? nil : "saved")
         }
         let head = ["apiVersion: \(SettingsFile.apiVersion)", "kind: \(SettingsFile.kind)"]
-        Console().line((head + lines + configuration.remarks.map { "# \($0)" }).joined(separator: "\n"))
+        Console().line((head + lines + configuration.notes.map { "# \($0)" }).joined(separator: "\n"))
     }
 
     /// Checks the settings of the next start, and prints the result. If `file` is given, it is read instead of the
@@ -64,8 +64,8 @@ package struct SettingsEditor {
         problems.add(failureOf: { try LocalCluster(options)?.checkFitsWhatIsThere(changed: configuration.changed) })
         for problem in Preflight(options: options).settingProblems { problems.add(problem) }
         try problems.check()
-        for remark in configuration.remarks { Console().line("Note: \(remark)") }
-        for line in BackupSchedule.remarks(on: options) { Console().line(line) }
+        for note in configuration.notes { Console().line("Note: \(note)") }
+        for line in BackupSchedule.notes(on: options) { Console().line(line) }
         if options.role != configuration.savedRole {
             Console().line("Note: `martlet up` refuses to start until \(options.role.command) has set this machine up.")
         }

@@ -117,6 +117,6 @@ package struct VolumeErasure {
     private func confirm(_ copies: [String]) throws {
         self.console.line("This erases for good:")
         for copy in copies { self.console.line("  \(copy)") }
-        try self.confirmation.ask(self.console, refusal: "nothing was erased")
+        try self.confirmation.ask(self.console, ifDeclined: "nothing was erased")
     }
 }

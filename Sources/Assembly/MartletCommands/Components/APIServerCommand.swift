@@ -126,7 +126,7 @@ struct APIServerCommand: AsyncParsableCommand {
         )
         let cluster = SimulatedCluster(
             nodeCount: self.simulation.simulatedNodes,
-            authorityPEM: configuration.tls.certificateChainPEM,
+            caPEM: configuration.tls.certificateChainPEM,
             features: configuration.features,
             logger: logger
         )

@@ -61,7 +61,7 @@ package struct ClusterMigration {
         try configuration.assume(.controlPlane)
         let own = try configuration.options()
         guard own.externalStore == nil else {
-            throw own.store.etcd.$servers.refusal("cannot be used: the objects move into the built-in store")
+            throw own.store.etcd.$servers.error("cannot be used: the objects move into the built-in store")
         }
         let keys = try await FormerKeys(directory: self.source.pki, now: SystemWallClock().now())
         let parent = CurrentProcess.environment("TMPDIR")?.nonEmpty ?? "/var/tmp"
@@ -79,7 +79,7 @@ package struct ClusterMigration {
         for line in report.differences(options) + [""] { self.console.line(line) }
         guard !self.source.dryRun else { return self.console.line("Nothing was changed.") }
         let shared = try keys.shared(encryptionPath: report.encryptionPath)
-        try self.confirmation.ask(self.console, refusal: "nothing was changed")
+        try self.confirmation.ask(self.console, ifDeclined: "nothing was changed")
         // As for a machine that joins, the ranges are not the user's choice.
         try await Preflight(options: options, isJoining: true).checkAndClaim()
         configuration.adopt(options.record, insteadOf: options.document)
@@ -124,12 +124,12 @@ package struct ClusterMigration {
         }
         let report = try await self.withStore(in: restore.dataDirectory) { store in
             let given = self.source.encryptionProviderConfig ?? own.apiServer.encryptionConfigFile
-            let first = try await self.survey(store, encryptionPath: given, keys: keys, own: own)
+            let first = try await self.makeInventory(store, encryptionPath: given, keys: keys, own: own)
             // Only the objects tell where the configuration is that decrypts the rest of them.
             guard given == nil, let path = keys.encryptionPath(named: first.former.encryptionPath) else {
                 return first
             }
-            return try await self.survey(store, encryptionPath: path, keys: keys, own: own)
+            return try await self.makeInventory(store, encryptionPath: path, keys: keys, own: own)
         }
         try Files.removeTree(restore.dataDirectory)
         try self.check(report, keys: keys)
@@ -155,25 +155,29 @@ package struct ClusterMigration {
         return "\(scratch)/snapshot.db"
     }
 
-    private func survey(_ store: StoreMember, encryptionPath: String?, keys: FormerKeys, own: ClusterOptions)
+    private func makeInventory(_ store: StoreMember, encryptionPath: String?, keys: FormerKeys, own: ClusterOptions)
         async throws -> MigrationReport
     {
         if let encryptionPath { _ = try RequiredFile.encryptionKeyNames(in: encryptionPath) }
         var cluster = FormerCluster(nodeName: own.nodeName)
         let clock = SystemWallClock()
-        let survey = try await StoreInventory(store, encryptionPath: encryptionPath, clock: clock, logger: self.logger)
-        {
+        let inventory = try await StoreInventory(
+            store,
+            encryptionPath: encryptionPath,
+            clock: clock,
+            logger: self.logger
+        ) {
             cluster.add($0)
         }
         return MigrationReport(
             distribution: keys.distribution,
-            survey: survey,
+            inventory: inventory,
             cluster: cluster,
             former: try FormerSettings(
                 cluster,
                 of: keys.distribution,
                 serverNames: keys.serverNames,
-                ranges: survey.ranges
+                ranges: inventory.ranges
             ),
             encryptionPath: encryptionPath
         )
@@ -181,23 +185,23 @@ package struct ClusterMigration {
 
     /// Throws unless the snapshot is of a Kubernetes cluster to which the keys belong.
     private func check(_ report: MigrationReport, keys: FormerKeys) throws {
-        if let bundle = report.cluster.authorityPEM, try !keys.sharesAuthority(with: bundle) {
+        if let bundle = report.cluster.caPEM, try !keys.sharesAuthority(with: bundle) {
             throw BootstrapError(
                 .badOption,
                 "the CA in --pki \(self.source.pki) is not the one in the snapshot's ConfigMap kube-root-ca.crt: "
                     + "name the keys of the same cluster"
             )
         }
-        guard report.survey.undecryptable.isEmpty else {
+        guard report.inventory.undecryptable.isEmpty else {
             let file = report.encryptionPath.map { " with \($0)" } ?? ""
             throw BootstrapError(
                 .badOption,
                 "some objects cannot be decrypted\(file), so nothing was changed. Name the cluster's "
                     + "EncryptionConfiguration with --encryption-provider-config, and start its KMS plugins if it has "
-                    + "any:\(MigrationReport.list(report.survey.undecryptable))"
+                    + "any:\(MigrationReport.list(report.inventory.undecryptable))"
             )
         }
-        guard report.survey.counts["namespaces"] != nil else {
+        guard report.inventory.counts["namespaces"] != nil else {
             throw BootstrapError(.badOption, "\(self.source.snapshot) has no Kubernetes namespaces below /registry")
         }
     }
@@ -215,8 +219,8 @@ package struct ClusterMigration {
             throw BootstrapError(.badOption, "\(error)\n\(remedy)")
         }
         if let former = report.former.settings[\.networking.$serviceCIDRs], former != options.serviceRanges {
-            let objection: SettingPhrase = "cannot be used: the cluster's Services have addresses in \(former.flagText)"
-            throw options.networking.$serviceCIDRs.refusal(objection)
+            let problem: SettingPhrase = "cannot be used: the cluster's Services have addresses in \(former.flagText)"
+            throw options.networking.$serviceCIDRs.error(problem)
         }
         for (name, ranges) in report.cluster.nodes.sorted(by: { $0.key < $1.key }) {
             for range in ranges where !options.podRanges.contains(where: { $0.contains(range) }) {
@@ -245,9 +249,9 @@ package struct ClusterMigration {
             defer { try? Files.removeTree(store.staging) }
             try await self.console.step("objects") {
                 try store.stage(snapshot, as: options, dropsAuthentication: true)
-                guard !report.survey.undecodable.isEmpty else { return }
+                guard !report.inventory.undecodable.isEmpty else { return }
                 try await self.withStore(in: store.staging) { member in
-                    for problem in report.survey.undecodable { try await Self.setAside(problem.key, in: member) }
+                    for problem in report.inventory.undecodable { try await Self.setAside(problem.key, in: member) }
                 }
             }
             // With these flags `martlet up` refuses to start until the store is there.
@@ -259,7 +263,7 @@ package struct ClusterMigration {
     }
 
     private static func setAside(_ key: [UInt8], in store: StoreMember) async throws {
-        // An event may have expired since the survey.
+        // An event may have expired since the inventory.
         guard let stored = try await store.get(key).value else { return }
         _ = try await store.put(Array(Self.asidePrefix.utf8) + key, stored.value)
         _ = try await store.delete(key, expectedModRevision: stored.modRevision)

@@ -21,7 +21,7 @@ struct FormerCluster {
     /// The names and the internal addresses of the Nodes.
     private(set) var nodeNames: Set<String> = []
     /// The CA bundle that pods trust.
-    private(set) var authorityPEM: String?
+    private(set) var caPEM: String?
     /// kubeadm's ClusterConfiguration.
     private(set) var kubeadm = JSONValue.null
     /// The DaemonSet that writes a CNI configuration, as `namespace/name`.
@@ -120,7 +120,7 @@ struct FormerCluster {
 
     private mutating func add(_ map: CoreV1.ConfigMap) {
         guard map.metadata.namespace == "kube-system" else { return }
-        if map.metadata.name == "kube-root-ca.crt" { self.authorityPEM = map.data["ca.crt"] }
+        if map.metadata.name == "kube-root-ca.crt" { self.caPEM = map.data["ca.crt"] }
         guard map.metadata.name == "kubeadm-config", let text = map.data["ClusterConfiguration"] else { return }
         self.kubeadm = (try? YAMLReader.value(Array(text.utf8))) ?? .null
     }

@@ -26,10 +26,10 @@ package struct K3sConfiguration {
         "disable local-storage": ("--local-volumes", "false"), "disable servicelb": ("--load-balancers", "false"),
     ]
 
-    private static let metricsRemark = "--metrics-address 0.0.0.0 exposes the metrics of all components"
+    private static let metricsNote = "--metrics-address 0.0.0.0 exposes the metrics of all components"
 
     /// The keys that need no setting, each with the reason.
-    private static let remarks: [(keys: [String], text: String)] = [
+    private static let notes: [(keys: [String], text: String)] = [
         (["cluster-init"], "start this machine with `martlet init`"),
         (
             ["server", "token", "token-file", "agent-token", "agent-token-file"],
@@ -38,7 +38,7 @@ package struct K3sConfiguration {
         (["data-dir"], "Martlet needs a directory of its own, which dataDirectory names"),
         (["write-kubeconfig", "write-kubeconfig-mode", "write-kubeconfig-group"], "the user of sudo gets a context"),
         (["etcd-snapshot-schedule-cron"], "backups.interval takes the time between two backups"),
-        (["etcd-expose-metrics"], Self.metricsRemark),
+        (["etcd-expose-metrics"], Self.metricsNote),
         (["default-local-storage-path"], "mount that disk at `volumes` in the data directory"),
         (["secrets-encryption"], "Secrets are always encrypted"),
         (["private-registry"], "copy that file to /etc/martlet/certs.d/registries.yaml"),
@@ -52,7 +52,7 @@ package struct K3sConfiguration {
 
     private(set) var settings = NodeDocument()
     /// A sentence for each key that needs no setting.
-    private(set) var remarks: [String] = []
+    private(set) var notes: [String] = []
     /// The keys, and the components' flags, that have no counterpart.
     package private(set) var untranslated: [String] = []
 
@@ -82,13 +82,13 @@ package struct K3sConfiguration {
                     ? arguments.filter { $0.name == argument.name } : [argument]
                 try self.settings.add(flag: flag, text: values.map(\.value).joined(separator: ","))
             } else if argument.value == "false" {
-                self.remarks.append("\(argument.name): it is switched off")
+                self.notes.append("\(argument.name): it is switched off")
             } else if let (flag, text) = names.compactMap({ Self.switches[$0] }).first {
                 try self.settings.add(flag: flag, text: text)
-            } else if let (keys, text) = Self.remarks.first(where: { $0.keys.contains(where: names.contains) }) {
-                self.remarks.append("\(names.first(where: keys.contains) ?? ""): \(text)")
+            } else if let (keys, text) = Self.notes.first(where: { $0.keys.contains(where: names.contains) }) {
+                self.notes.append("\(names.first(where: keys.contains) ?? ""): \(text)")
             } else if Self.exposesMetrics(argument) {
-                self.remarks.append("\(argument.name) \(argument.value): \(Self.metricsRemark)")
+                self.notes.append("\(argument.name) \(argument.value): \(Self.metricsNote)")
             } else if argument.name == "disable" || argument.name == "debug" {
                 self.untranslated.append("k3s --\(names[1])")
             } else {
@@ -97,7 +97,7 @@ package struct K3sConfiguration {
         }
         let keys = Set(arguments.map(\.name))
         if keys.contains(where: { $0.hasPrefix("etcd-snapshot-") }), !keys.contains("etcd-snapshot-dir") {
-            self.remarks.append("no backups are made until you set backups.directory")
+            self.notes.append("no backups are made until you set backups.directory")
         }
         if arguments.contains(.init(name: "cluster-init", value: "true")) { self.settings[\.$role] = .controlPlane }
         let cluster = try FormerSettings(k3s: rest)
@@ -135,7 +135,7 @@ package struct K3sConfiguration {
     /// Martlet's configuration file, with a comment for each key that has no setting in it.
     package var text: String {
         let head = ["apiVersion: \(SettingsFile.apiVersion)", "kind: \(SettingsFile.kind)"]
-        let comments = self.remarks.distinct + self.untranslated.map { "NOT TRANSLATED: \($0)" }
+        let comments = self.notes.distinct + self.untranslated.map { "NOT TRANSLATED: \($0)" }
         return (head + self.settings.yaml { _ in nil } + comments.map { "# \($0)" }).joined(separator: "\n")
     }
 }

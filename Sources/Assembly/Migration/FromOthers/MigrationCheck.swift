@@ -36,7 +36,7 @@ package struct MigrationCheck {
     }
 
     /// Something that would not work, and what to do about it.
-    struct Obstacle: Hashable {
+    struct Blocker: Hashable {
         var what: String
         var remedy: String
     }
@@ -84,19 +84,19 @@ package struct MigrationCheck {
         self.controllers = Set(names.map { $0.cut(at: ":").head }).intersection(["traefik", "ingress-nginx"])
     }
 
-    /// The obstacles in the order in which they first occur, each with the objects that have it.
-    var findings: [(obstacle: Obstacle, objects: [String])] {
-        let all = self.objects.flatMap { object in self.obstacles(of: object).map { ($0, object.title) } }
+    /// The blockers in the order in which they first occur, each with the objects that have it.
+    var findings: [(blocker: Blocker, objects: [String])] {
+        let all = self.objects.flatMap { object in self.blockers(of: object).map { ($0, object.title) } }
         let titles = Dictionary(grouping: all, by: \.0).mapValues { $0.map(\.1).distinct }
-        var seen: Set<Obstacle> = []
+        var seen: Set<Blocker> = []
         return all.map(\.0).filter { seen.insert($0).inserted }.map { ($0, titles[$0] ?? []) }
     }
 
     /// The report for people, and whether anything needs a change or could not be read.
     package var report: (text: String, needsChanges: Bool) {
         let findings = self.findings
-        var lines = findings.flatMap { obstacle, titles in
-            [obstacle.what] + titles.map { "  \($0)" } + ["  Fix: \(obstacle.remedy)", ""]
+        var lines = findings.flatMap { blocker, titles in
+            [blocker.what] + titles.map { "  \($0)" } + ["  Fix: \(blocker.remedy)", ""]
         }
         if !self.unread.isEmpty { lines += ["These files were not checked:"] + self.unread.map { "  \($0)" } + [""] }
         let count = Set(findings.flatMap(\.objects)).count
@@ -107,48 +107,48 @@ package struct MigrationCheck {
         return (lines.joined(separator: "\n"), count > 0 || !self.unread.isEmpty)
     }
 
-    private func obstacles(of object: Object) -> [Obstacle] {
-        self.obstacles(ofKind: object) + self.obstacles(ofPod: object.pod) + Self.obstacles(ofPathsIn: object)
+    private func blockers(of object: Object) -> [Blocker] {
+        self.blockers(ofKind: object) + self.blockers(ofPod: object.pod) + Self.blockers(ofPathsIn: object)
     }
 
-    private func obstacles(ofKind object: Object) -> [Obstacle] {
+    private func blockers(ofKind object: Object) -> [Blocker] {
         switch (object.group, object.kind) {
         case ("traefik.io", _), ("traefik.containo.us", _):
             guard !self.controllers.contains("traefik") else { return [] }
             let remedy = "install Traefik's chart, for which the built-in ingress steps aside, or write Ingresses"
-            return [Obstacle(what: "Traefik's own kinds need Traefik, which only k3s brings along.", remedy: remedy)]
+            return [Blocker(what: "Traefik's own kinds need Traefik, which only k3s brings along.", remedy: remedy)]
         case ("helm.cattle.io", "HelmChartConfig") where !self.names.contains("HelmChart \(object.name)"):
             let what = "A HelmChartConfig has no effect without a HelmChart of its name, and k3s' own are not here."
-            return [Obstacle(what: what, remedy: "add that HelmChart, with the chart's repository")]
-        case ("helm.cattle.io", "HelmChart"): return Self.obstacles(ofChart: object)
+            return [Blocker(what: what, remedy: "add that HelmChart, with the chart's repository")]
+        case ("helm.cattle.io", "HelmChart"): return Self.blockers(ofChart: object)
         case ("upgrade.cattle.io", "Plan") where object.spec?["upgrade"]?.text.contains("k3s") == true:
-            return [Obstacle(what: "This plan upgrades k3s.", remedy: "remove it, and use `martlet upgrade`")]
+            return [Blocker(what: "This plan upgrades k3s.", remedy: "remove it, and use `martlet upgrade`")]
         case ("networking.k8s.io", "Ingress"):
-            return self.obstacles(ofIngress: object) + Self.obstacles(ofVersion: object)
+            return self.blockers(ofIngress: object) + Self.blockers(ofVersion: object)
         case ("", "Service") where object.spec?["externalIPs"]?.array?.isEmpty == false:
             let remedy = "use a LoadBalancer, or set --disable-admission-plugins DenyServiceExternalIPs"
-            return [Obstacle(what: "External IPs of Services are denied by default.", remedy: remedy)]
+            return [Blocker(what: "External IPs of Services are denied by default.", remedy: remedy)]
         case ("", "Service") where object.file != nil && object.spec?["clusterIP"]?.string?.hasPrefix("10.43.") == true:
             let remedy = "create the cluster with --service-cidr 10.43.0.0/16, as `martlet config translate` does"
-            return [Obstacle(what: "This ClusterIP is in k3s' range, and not in the default one.", remedy: remedy)]
+            return [Blocker(what: "This ClusterIP is in k3s' range, and not in the default one.", remedy: remedy)]
         case ("", "ConfigMap") where !self.hasOwnDNS, ("apps", "Deployment") where !self.hasOwnDNS:
-            return Self.obstacles(toDNSIn: object)
-        default: return Self.obstacles(ofVersion: object)
+            return Self.blockers(toDNSIn: object)
+        default: return Self.blockers(ofVersion: object)
         }
     }
 
-    private static func obstacles(toDNSIn object: Object) -> [Obstacle] {
+    private static func blockers(toDNSIn object: Object) -> [Blocker] {
         let corefile = "the Corefile in the ConfigMap kube-system/coredns"
         switch (object.kind, object.namespace, object.name) {
         case ("ConfigMap", "kube-system", "coredns-custom"):
-            return [Obstacle(what: "Only k3s reads coredns-custom.", remedy: "put its lines into \(corefile)")]
+            return [Blocker(what: "Only k3s reads coredns-custom.", remedy: "put its lines into \(corefile)")]
         case ("Deployment", "kube-system", "coredns") where object.file != nil:
-            return [Obstacle(what: "There is no Deployment of CoreDNS to patch.", remedy: "edit \(corefile) instead")]
+            return [Blocker(what: "There is no Deployment of CoreDNS to patch.", remedy: "edit \(corefile) instead")]
         case ("ConfigMap", _, _)
         where object.json["data"]?.object?.members.contains { Self.scrapesDNS($0.value) } == true:
             let remedy = "add `prometheus :9153` to \(corefile), and scrape the nodes"
-            return [Obstacle(what: "The Service kube-dns has no port for metrics.", remedy: remedy)]
-        default: return Self.obstacles(ofVersion: object)
+            return [Blocker(what: "The Service kube-dns has no port for metrics.", remedy: remedy)]
+        default: return Self.blockers(ofVersion: object)
         }
     }
 
@@ -157,7 +157,7 @@ package struct MigrationCheck {
         return ["", ".svc", ".svc.cluster.local"].contains { text.contains("kube-dns.kube-system\($0):9153") }
     }
 
-    private static func obstacles(ofVersion object: Object) -> [Obstacle] {
+    private static func blockers(ofVersion object: Object) -> [Blocker] {
         let registry = ResourceRegistry.builtIn
         let version = object.apiVersion.parts("/").last ?? ""
         let kind = GroupVersionKind(group: object.group, version: version, kind: object.kind)
@@ -166,61 +166,61 @@ package struct MigrationCheck {
         guard isBuiltIn, !object.group.isEmpty, registry.resource(of: kind) == nil else { return [] }
         let what =
             "This version of Kubernetes does not serve \(object.kind) as \(object.apiVersion) by default."
-        return [Obstacle(what: what, remedy: "convert it to a version that `kubectl api-resources` lists")]
+        return [Blocker(what: what, remedy: "convert it to a version that `kubectl api-resources` lists")]
     }
 
-    private static func obstacles(ofChart chart: Object) -> [Obstacle] {
+    private static func blockers(ofChart chart: Object) -> [Blocker] {
         if chart.spec?["chart"]?.string?.contains("%{KUBERNETES_API}%") == true {
             let remedy = "name its repository in spec.repo, or put the archive into spec.chartContent"
-            return [Obstacle(what: "This chart is served by k3s itself, so it cannot be upgraded.", remedy: remedy)]
+            return [Blocker(what: "This chart is served by k3s itself, so it cannot be upgraded.", remedy: remedy)]
         }
         guard let namespace = chart.namespace, namespace != "kube-system" else { return [] }
         let what = "HelmCharts in the namespace \(namespace) are not installed by default."
-        return [Obstacle(what: what, remedy: "add \(namespace) to --helm-chart-namespaces")]
+        return [Blocker(what: what, remedy: "add \(namespace) to --helm-chart-namespaces")]
     }
 
     /// An Ingress for a controller that comes along is that controller's business.
-    private func obstacles(ofIngress ingress: Object) -> [Obstacle] {
+    private func blockers(ofIngress ingress: Object) -> [Blocker] {
         let name = ingress.annotations["kubernetes.io/ingress.class"] ?? ingress.spec?["ingressClassName"]?.string
         let isForNginx = name?.contains("nginx") == true
         guard !self.controllers.contains(isForNginx ? "ingress-nginx" : "traefik") else { return [] }
         if let name, name != IngressNames.builtInClass, IngressNames.usualClasses[name] == nil {
             guard !self.names.contains("IngressClass \(name)") else { return [] }
             let remedy = "install its controller, or create it with the controller \(IngressNames.controller)"
-            return [Obstacle(what: "There is no IngressClass \(name).", remedy: remedy)]
+            return [Blocker(what: "There is no IngressClass \(name).", remedy: remedy)]
         }
         let verdicts = AnnotationVerdict.all(for: ingress.annotations, namespace: ingress.namespace ?? "default")
         return verdicts.filter { $0.outcome == .refused }.map {
             let remedy = "change it, or install the controller that it was written for"
-            return Obstacle(what: "The built-in ingress refuses \($0.key): \($0.reason).", remedy: remedy)
+            return Blocker(what: "The built-in ingress refuses \($0.key): \($0.reason).", remedy: remedy)
         }
     }
 
-    private func obstacles(ofPod pod: JSONValue?) -> [Obstacle] {
-        var obstacles: [Obstacle] = []
+    private func blockers(ofPod pod: JSONValue?) -> [Blocker] {
+        var blockers: [Blocker] = []
         for name in pod?["securityContext"]?["sysctls"]?.array?.compactMap({ $0["name"]?.string }) ?? []
         where !Kubelet.Configuration.isSafe(sysctl: name) {
             let remedy = "add it to kubelet.allowedUnsafeSysctls on the nodes"
-            obstacles.append(Obstacle(what: "The sysctl \(name) is not allowed by default.", remedy: remedy))
+            blockers.append(Blocker(what: "The sysctl \(name) is not allowed by default.", remedy: remedy))
         }
         if let name = pod?["runtimeClassName"]?.string, !self.names.contains("RuntimeClass \(name)") {
             let remedy = "create it, with the handler \(name)"
-            obstacles.append(Obstacle(what: "Only k3s creates the RuntimeClass \(name) by itself.", remedy: remedy))
+            blockers.append(Blocker(what: "Only k3s creates the RuntimeClass \(name) by itself.", remedy: remedy))
         }
         for label in pod?["nodeSelector"]?.object?.members ?? []
         where Self.labels[label.key] == label.value.string ?? "" {
             let text = "\(label.key)=\(label.value.string ?? "")"
             let remedy = "run `kubectl label --overwrite node NAME \(text)`"
-            obstacles.append(Obstacle(what: "Only k3s gives nodes the label \(text).", remedy: remedy))
+            blockers.append(Blocker(what: "Only k3s gives nodes the label \(text).", remedy: remedy))
         }
-        return obstacles
+        return blockers
     }
 
     /// Looks at all of a `spec`, since a chart's values name such paths too.
-    private static func obstacles(ofPathsIn object: Object) -> [Obstacle] {
+    private static func blockers(ofPathsIn object: Object) -> [Blocker] {
         guard object.kind != "CustomResourceDefinition", let text = object.spec?.text else { return [] }
         return Self.paths.filter { text.contains($0.0) }.map { path, fact in
-            Obstacle(what: "Martlet has no \(path).", remedy: "change the path: \(fact)")
+            Blocker(what: "Martlet has no \(path).", remedy: "change the path: \(fact)")
         }
     }
 }

@@ -12,7 +12,7 @@ struct MigrationReport {
     private static let namedMax = 20
 
     let distribution: KubernetesDistribution
-    let survey: StoreInventory
+    let inventory: StoreInventory
     let cluster: FormerCluster
     let former: FormerSettings
     /// The path of the former EncryptionConfiguration; nil if there was none.
@@ -20,8 +20,8 @@ struct MigrationReport {
 
     /// The objects that were found, and the settings that are taken over.
     func findings(adopted: NodeDocument) -> [String] {
-        let total = self.survey.counts.values.reduce(0, +)
-        let rows = self.survey.counts.sorted { $0.key < $1.key }.map { ["  \($0.key)", "\($0.value)"] }
+        let total = self.inventory.counts.values.reduce(0, +)
+        let rows = self.inventory.counts.sorted { $0.key < $1.key }.map { ["  \($0.key)", "\($0.value)"] }
         return ["Found a \(self.distribution) cluster with \(total) objects:"] + TextColumns(rows: rows).lines
             + ["", "Its CAs and service account keys are taken over, with these settings:"]
             + adopted.assignments.map { "  \($0)" }
@@ -29,7 +29,7 @@ struct MigrationReport {
 
     /// The differences on a control plane with these options.
     func differences(_ options: ClusterOptions) -> [String] {
-        let all = self.nodeRemarks(options) + self.addOnRemarks(options) + self.objectRemarks(options)
+        let all = self.nodeNotes(options) + self.addOnNotes(options) + self.objectNotes(options)
         return ["", "What will differ:"] + all.map { "  - \($0)" }
     }
 
@@ -39,15 +39,15 @@ struct MigrationReport {
         return lines.abridged(to: Self.namedMax).map { "\n      \($0)" }.joined()
     }
 
-    private func nodeRemarks(_ options: ClusterOptions) -> [String] {
+    private func nodeNotes(_ options: ClusterOptions) -> [String] {
         let name = options.nodeName
-        var remarks = [
+        var notes = [
             self.cluster.nodes[name] == nil
                 ? "This machine is the new node \(name). With --node-name, it takes over a former node and its pods."
                 : "This machine takes over the node \(name), and starts its pods anew."
         ]
         if let address = self.former.address, address != options.nodeAddress {
-            remarks.append("The API server moves from \(address) to \(options.nodeAddress).")
+            notes.append("The API server moves from \(address) to \(options.nodeAddress).")
         }
         let others = self.cluster.nodes.keys.filter { $0 != name }.sorted()
         if !others.isEmpty {
@@ -55,21 +55,21 @@ struct MigrationReport {
                 self.distribution == .k3s
                 ? "k3s cannot connect to Martlet, so move each with `martlet join`"
                 : "Stop the former control planes. Workers go on if they reach this API server at the former address"
-            remarks.append("The other nodes are \(others.abridged). \(remedy).")
+            notes.append("The other nodes are \(others.abridged). \(remedy).")
         }
         if !self.former.dropped.isEmpty {
-            remarks.append("These flags are not taken over: \(self.former.dropped.joined(separator: ", ")).")
+            notes.append("These flags are not taken over: \(self.former.dropped.joined(separator: ", ")).")
         }
         if self.former.settings[\.networking.$podCIDRs] == nil {
-            remarks.append("No pod CIDR was found. It will be \(options.podRanges.flagText).")
+            notes.append("No pod CIDR was found. It will be \(options.podRanges.flagText).")
         }
-        return remarks
+        return notes
     }
 
-    private func addOnRemarks(_ options: ClusterOptions) -> [String] {
+    private func addOnNotes(_ options: ClusterOptions) -> [String] {
         let provider = self.cluster.networkProvider.map { "the DaemonSet \($0)" } ?? "the cluster's CNI provider"
         let doubtful = self.cluster.doubtfulProvider
-        let remarks = [
+        let notes = [
             (
                 !options.hasExternalNetwork && doubtful != nil,
                 "If the DaemonSet \(doubtful ?? "") is your CNI provider, migrate with --network-backend none."
@@ -94,37 +94,37 @@ struct MigrationReport {
                 "Martlet rewrites kubeadm's ConfigMaps, and keeps the former texts in keys that end with .original."
             ),
         ]
-        return remarks.filter(\.0).map(\.1)
+        return notes.filter(\.0).map(\.1)
     }
 
-    private func objectRemarks(_ options: ClusterOptions) -> [String] {
-        var remarks: [String] = []
-        if let count = self.survey.counts["persistentvolumes"] {
-            remarks.append("The data of PersistentVolumes (\(count)) are not in the snapshot, and stay where they are.")
+    private func objectNotes(_ options: ClusterOptions) -> [String] {
+        var notes: [String] = []
+        if let count = self.inventory.counts["persistentvolumes"] {
+            notes.append("The data of PersistentVolumes (\(count)) are not in the snapshot, and stay where they are.")
         }
-        for (resource, gate) in self.survey.gates.sorted(by: { $0.key < $1.key }) where !options.featureGates.has(gate)
-        {
-            remarks.append("\(resource) are kept, but only served with --feature-gates \(gate.rawValue)=true.")
+        for (resource, gate) in self.inventory.gates.sorted(by: { $0.key < $1.key })
+        where !options.featureGates.has(gate) {
+            notes.append("\(resource) are kept, but only served with --feature-gates \(gate.rawValue)=true.")
         }
-        for (prefix, count) in self.survey.unserved.sorted(by: { $0.key < $1.key }) {
-            remarks.append("The objects in /registry/\(prefix) (\(count)) are kept in the store, but not served.")
+        for (prefix, count) in self.inventory.unserved.sorted(by: { $0.key < $1.key }) {
+            notes.append("The objects in /registry/\(prefix) (\(count)) are kept in the store, but not served.")
         }
-        if !self.survey.partlyKnown.isEmpty {
-            remarks.append(
+        if !self.inventory.partlyKnown.isEmpty {
+            notes.append(
                 "These objects have fields that Kubernetes 1.36 does not know, and lose them at their next update:"
-                    + Self.list(self.survey.partlyKnown)
+                    + Self.list(self.inventory.partlyKnown)
             )
         }
-        if !self.survey.undecodable.isEmpty {
-            remarks.append(
+        if !self.inventory.undecodable.isEmpty {
+            notes.append(
                 "These objects cannot be read, and are kept in the store below \(ClusterMigration.asidePrefix):"
-                    + Self.list(self.survey.undecodable)
+                    + Self.list(self.inventory.undecodable)
             )
-            remarks.append(
+            notes.append(
                 "The cluster takes those objects for deleted: it deletes what they own, and reclaims the volume of "
                     + "such a PVC. Repair or replace them before you take the snapshot."
             )
         }
-        return remarks
+        return notes
     }
 }

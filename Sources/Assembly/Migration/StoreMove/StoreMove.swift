@@ -49,13 +49,13 @@ package struct StoreMove {
         let etcdSettings = configuration.settings.entries.keys.filter { $0.isAt("store.etcd") }.sorted()
         if toBuiltIn {
             if let setting = etcdSettings.first(where: configuration.isAsked) {
-                throw configuration.settings.setting(setting).refusal("contradicts --built-in: remove it first")
+                throw configuration.settings.setting(setting).error("contradicts --built-in: remove it first")
             }
             configuration.settings.remove { $0.isAt("store.etcd") }
             configuration.record.hasStore = true
         } else if source.externalStore == nil, let setting = etcdSettings.first(where: configuration.isFromFile) {
             throw configuration.file.setting(setting)
-                .refusal("would keep the node from starting if the move failed: remove it, and give its flag instead")
+                .error("would keep the node from starting if the move failed: remove it, and give its flag instead")
         }
         self.target = try configuration.options()
         guard toBuiltIn || self.target.externalStore != nil else {
@@ -100,8 +100,8 @@ package struct StoreMove {
         guard self.layout.hasStore || self.layout.lastSettings.store.etcd.servers.isEmpty else {
             return try await self.start(on: external.name)
         }
-        if let fault = StoreRecord(self.layout).fault(of: self.source) {
-            throw BootstrapError(.file, await fault.finding(self.source, logger: self.logger))
+        if let failure = StoreRecord(self.layout).failure(of: self.source) {
+            throw BootstrapError(.file, await failure.finding(self.source, logger: self.logger))
         }
         try await self.checkIsOutside(external)
         let identity = try await ClusterIdentity.prepare(self.source, now: self.clock.now(), logger: self.logger)
@@ -275,7 +275,7 @@ package struct StoreMove {
         self.console.line("This moves all objects to \(place). The API is down meanwhile, and pods keep running.")
         self.console.line("The history of changes, which `mctl undo` uses, begins anew.")
         if let warning { self.console.line(warning) }
-        try confirmation.ask(self.console, refusal: "nothing was changed")
+        try confirmation.ask(self.console, ifDeclined: "nothing was changed")
     }
 
     /// Runs `body` while the node is stopped, and starts the node as it was if that fails.

@@ -73,10 +73,10 @@ package struct BackupSeries: Sendable {
     }
 
     /// A sentence about the `files` that are not of the series; nil for none.
-    package var remarkOnOthers: String? { self.remark(on: self.files, besides: self.entries) }
+    package var noteOnOthers: String? { self.note(on: self.files, besides: self.entries) }
 
-    /// Returns the `remarkOnOthers` for a caller that has read both lists.
-    func remark(on files: [(seconds: Int64, name: String)], besides entries: [Entry]) -> String? {
+    /// Returns the `noteOnOthers` for a caller that has read both lists.
+    func note(on files: [(seconds: Int64, name: String)], besides entries: [Entry]) -> String? {
         let own = Set(entries.map(\.name))
         let sizes = files.filter { !own.contains($0.name) }.compactMap { self.sizeBytes(of: $0.name) }
         guard !sizes.isEmpty else { return nil }

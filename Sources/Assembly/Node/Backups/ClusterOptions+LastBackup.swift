@@ -38,7 +38,7 @@ extension ClusterOptions {
         // A file's name proves nothing, but it is all there is if the store and the note are lost.
         let named = files.last.map(record)
         var newest = known.max { $0.time < $1.time } ?? named ?? noted
-        newest?.summary = series.remark(on: files, besides: entries)
+        newest?.summary = series.note(on: files, besides: entries)
         return newest
     }
 }

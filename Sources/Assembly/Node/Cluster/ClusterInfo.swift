@@ -13,7 +13,7 @@ package struct ClusterInfo {
     private static let key = BootstrapSigner.clusterInfo
 
     let server: String
-    package let authorityPEM: String
+    package let caPEM: String
     private let data: [String: String]
 
     /// Reads the ConfigMap from the API server. Throws if the cluster is not one that others can join.
@@ -29,13 +29,13 @@ package struct ClusterInfo {
             )
         }
         guard let cluster = try Kubeconfig(yaml: self.data["kubeconfig"] ?? "").clusters.values.first,
-            let authorityPEM = cluster.caPEM
+            let caPEM = cluster.caPEM
         else {
             let remedy = "add it with `kubectl -n kube-public edit configmap cluster-info`"
             throw BootstrapError(.notReady, "the kubeconfig in cluster-info has no CA certificate: \(remedy)")
         }
         self.server = cluster.server
-        self.authorityPEM = authorityPEM
+        self.caPEM = caPEM
     }
 
     /// Performs token-based discovery: reads the ConfigMap without verifying the server, and then again over TLS that
@@ -70,7 +70,7 @@ package struct ClusterInfo {
         }
         let unverified = try await read(trust: .anyone)
         // Only the pinned certificates are trusted, because an impostor could serve them in a bundle with its own CA.
-        let pinned = try PublicKeyPin.all(in: unverified.authorityPEM).filter { hashes.contains($0.hash) }
+        let pinned = try PublicKeyPin.all(in: unverified.caPEM).filter { hashes.contains($0.hash) }
         let remedy = "run `martlet token create --print-join-command` on the control plane"
         guard !pinned.isEmpty else {
             throw BootstrapError(
@@ -102,7 +102,7 @@ package struct ClusterInfo {
             try await SystemWallClock().sleep(for: .milliseconds(20))
             info = try await ClusterInfo(client)
         }
-        let hashes = try PublicKeyPin.all(in: info.authorityPEM).map { " --discovery-token-ca-cert-hash \($0.hash)" }
+        let hashes = try PublicKeyPin.all(in: info.caPEM).map { " --discovery-token-ca-cert-hash \($0.hash)" }
         return "martlet join \(info.server.trimmingPrefix("https://")) --token \(token.text)" + hashes.joined()
     }
 }

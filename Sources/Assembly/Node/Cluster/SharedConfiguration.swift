@@ -13,12 +13,12 @@ package struct SharedConfiguration: Sendable {
 
     package init(data: [String: String]) { self.data = data }
 
-    package init(_ options: ClusterOptions, authorityPEM: String) {
+    package init(_ options: ClusterOptions, caPEM: String) {
         self.data = [
             "node-flags": NodeRecord.text(of: options.clusterSettings.flags),
             "control-plane-flags": NodeRecord.text(of: options.controlPlaneSettings.flags),
             "store-url": options.storeClientURL,
-            "ca.crt": authorityPEM,
+            "ca.crt": caPEM,
         ]
     }
 
@@ -48,5 +48,5 @@ package struct SharedConfiguration: Sendable {
     /// The client URL of one of the store's members; nil in a cluster that kubeadm made.
     package var storeURL: String? { self.data["store-url"] }
 
-    package var authorityPEM: String? { self.data["ca.crt"] }
+    package var caPEM: String? { self.data["ca.crt"] }
 }

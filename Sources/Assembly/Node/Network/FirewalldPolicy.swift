@@ -51,9 +51,9 @@ struct FirewalldPolicy {
     }
 
     /// Removes the file, and takes the policy out of force if firewalld has loaded it.
-    func remove(from survey: FirewallSnapshot) async throws {
+    func remove(from snapshot: FirewallSnapshot) async throws {
         if Files.exists(self.path) { try Files.remove(self.path) }
-        guard survey.hasChain(containing: "_" + self.name) else { return }
+        guard snapshot.hasChain(containing: "_" + self.name) else { return }
         try await FirewalldClient.deactivate(policy: self.name)
     }
 }

@@ -5,11 +5,11 @@ internal import Proxy
 
 /// A read-only snapshot of the machine's firewalls, and of the cluster's rules in them.
 package struct HostFirewall: Sendable {
-    private let survey: FirewallSnapshot
+    private let snapshot: FirewallSnapshot
     private let options: ClusterOptions
 
-    init(_ survey: FirewallSnapshot, options: ClusterOptions) {
-        self.survey = survey
+    init(_ snapshot: FirewallSnapshot, options: ClusterOptions) {
+        self.snapshot = snapshot
         self.options = options
     }
 
@@ -19,18 +19,18 @@ package struct HostFirewall: Sendable {
     }
 
     /// The active firewalls, such as `Docker`, `ufw`, `firewalld` or `nftables inet filter`.
-    package var names: [String] { self.survey.names }
+    package var names: [String] { self.snapshot.names }
 
     /// False if the setting `networking.manageFirewall` leaves the firewalls to the administrator.
     package var isManaged: Bool { self.options.firewall.enabled }
 
     /// A sentence for each firewall that lacks the cluster's rule; none if all rules are in place. A node that runs and
     /// manages its firewalls adds a missing rule within seconds, unless the sentence says why it cannot.
-    package var gaps: [String] { self.survey.gaps(cluster: self.options.tableName) }
+    package var gaps: [String] { self.snapshot.gaps(cluster: self.options.tableName) }
 
     /// Returns the command line that opens a port of this machine; nil if no firewall filters incoming packets.
     package func command(opening port: Int, _ transport: PortCheck.Transport = .tcp) -> String? {
-        self.survey.commands(opening: port, transport.rawValue).joined(separator: " && ").nonEmpty
+        self.snapshot.commands(opening: port, transport.rawValue).joined(separator: " && ").nonEmpty
     }
 
     /// The commands for the ports that other machines need and Martlet does not open; nil if there are none. It is not

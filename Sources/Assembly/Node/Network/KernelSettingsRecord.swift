@@ -36,11 +36,11 @@ package struct KernelSettingsRecord {
     /// Restores the settings that have changed, unless another cluster on the machine or Docker still needs them.
     package func restore() async throws {
         guard Files.exists(self.path), try await !Self.hasOtherCluster() else { return }
-        let survey = try FirewallSnapshot.read()
+        let snapshot = try FirewallSnapshot.read()
         // A Docker that started after the cluster has found these set, and sets them only when it starts.
         let dockers =
-            (survey.hasDocker(.ipv4) ? ["/ip_forward ", "-call-iptables "] : [])
-            + (survey.hasDocker(.ipv6) ? ["/ipv6/", "-call-ip6tables "] : [])
+            (snapshot.hasDocker(.ipv4) ? ["/ip_forward ", "-call-iptables "] : [])
+            + (snapshot.hasDocker(.ipv6) ? ["/ipv6/", "-call-ip6tables "] : [])
         for line in self.lines where !dockers.contains(where: { line.contains($0) }) {
             let parts = line.split(separator: " ", maxSplits: 1).map(String.init)
             // The setting of a link no longer exists if the link was deleted.

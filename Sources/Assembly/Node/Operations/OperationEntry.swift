@@ -47,7 +47,7 @@ package struct OperationEntry: Codable, Equatable, Sendable {
     }
 
     /// Returns the reason why this unfinished operation cannot be abandoned; nil if it can.
-    func obstacleToAbandoning(hasStore: Bool) -> String? {
+    func reasonNotToAbandon(hasStore: Bool) -> String? {
         switch self.outcome {
         case .settled, .unfinished: nil
         case .halfway: hasStore ? nil : "the node has no store"
@@ -68,8 +68,8 @@ package struct OperationEntry: Codable, Equatable, Sendable {
             cause: "it failed or was interrupted at the step \"\(self.step ?? "")\"",
             steps: [RemedyStep.run(command).only(if: .stillWanted), abandon]
         )
-        if let obstacle = self.obstacleToAbandoning(hasStore: hasStore) {
-            let text = "it cannot be abandoned, since \(obstacle)"
+        if let blocker = self.reasonNotToAbandon(hasStore: hasStore) {
+            let text = "it cannot be abandoned, since \(blocker)"
             finding.steps = [.run(command)]
             finding.cause?.append("; \(text), but a restore of another backup or a reset ends it, too")
         } else if self.outcome == .halfway {

@@ -181,7 +181,7 @@ package struct OperationJournal: Sendable {
     package func abandon(tidy: (ClusterLayout) throws -> Void = { _ in }) async throws -> [OperationEntry.Kind] {
         guard let lock = try await self.lock() else { return [] }
         defer { withExtendedLifetime(lock) {} }
-        try self.checkNone { $0.obstacleToAbandoning(hasStore: self.layout.hasStore) != nil }
+        try self.checkNone { $0.reasonNotToAbandon(hasStore: self.layout.hasStore) != nil }
         var kinds = self.unfinished.map(\.kind)
         for node in self.localNodes { kinds += try await node.abandon(tidy: tidy) }
         try tidy(self.layout)

@@ -41,7 +41,7 @@ package struct UpgradeDirectory: Sendable {
     }
 
     /// True if a program was received, and is not yet installed.
-    package func isOnTrial(_ program: String) -> Bool {
+    package func isProvisional(_ program: String) -> Bool {
         self.digest(ofReceived: program) != nil && !Files.exists("\(Files.parent(program))/kept")
     }
 
@@ -86,7 +86,7 @@ package struct UpgradeDirectory: Sendable {
     package static func isPackaged(_ program: String) -> Bool { program.hasPrefix("/usr/bin/") }
 
     /// Returns the reason why a program that has passed its trial could not be installed at a path; nil if it could.
-    package static func obstacle(toInstallingAt path: String) -> String? {
+    package static func blocker(toInstallingAt path: String) -> String? {
         let isReadOnly = access(Files.parent(path), W_OK) != 0 && errno == EROFS
         return isReadOnly ? "its program \(path) is on a read-only file system" : nil
     }

@@ -100,10 +100,10 @@ extension ClientConfiguration {
     package init(
         _ component: ClusterCertificate,
         showing certificate: RenewableCertificate,
-        authorityPEM: String,
+        caPEM: String,
         port: Int
     ) {
-        var tls = TLSClientConfiguration(trust: .authorities(pem: authorityPEM))
+        var tls = TLSClientConfiguration(trust: .authorities(pem: caPEM))
         tls.certificate = certificate
         self.init(endpoint: .tcp(host: "127.0.0.1", port: port), tls: tls, userAgent: UserAgent.of(component.path))
     }

@@ -24,7 +24,7 @@ package final class ControlPlaneClients: Sendable {
 
     package var layout: ClusterLayout { ClusterLayout(self.options) }
     package var logger: Logger { self.process.logger }
-    package var authorityPEM: String { self.credentials.authorityPEM }
+    package var caPEM: String { self.credentials.caPEM }
 
     /// Waits for the credentials from the API server's process.
     package init(_ options: ClusterOptions, in process: NodeProcess, supervisor: Supervisor) async throws {
@@ -34,8 +34,8 @@ package final class ControlPlaneClients: Sendable {
         let role = process.role
         if role == .node { try await PodBridge(options: options).ensure() }
         var texts: [String] = []
-        try await process.board.wait(on: self.clock) { board in
-            texts = board[role].credentials.read()
+        try await process.processTable.wait(on: self.clock) { processTable in
+            texts = processTable[role].credentials.read()
             return !texts.isEmpty
         }
         guard let credentials = ProcessCredentials(texts, for: role) else {
@@ -52,7 +52,7 @@ package final class ControlPlaneClients: Sendable {
             ClientConfiguration(
                 own,
                 showing: shown,
-                authorityPEM: credentials.authorityPEM,
+                caPEM: credentials.caPEM,
                 port: options.apiServer.port
             ),
             logger: process.logger
@@ -62,7 +62,7 @@ package final class ControlPlaneClients: Sendable {
     /// The latest credentials; nil if they are from other CAs than the first ones.
     package var latest: ProcessCredentials? {
         let role = self.process.role
-        let latest = ProcessCredentials(self.process.board[role].credentials.read(), for: role)
+        let latest = ProcessCredentials(self.process.processTable[role].credentials.read(), for: role)
         return latest?.version == self.credentials.version ? latest : nil
     }
 
@@ -77,13 +77,13 @@ package final class ControlPlaneClients: Sendable {
 
     /// Returns the cluster's CA with its key, which only the controllers' process has.
     func signingAuthority() throws -> CertificateAuthority {
-        try CertificateAuthority(certificatePEM: self.authorityPEM, privateKeyPEM: self.credentials.authorityKeyPEM)
+        try CertificateAuthority(certificatePEM: self.caPEM, privateKeyPEM: self.credentials.authorityKeyPEM)
     }
 
     package func clientConfiguration(_ component: ClusterCertificate) throws -> ClientConfiguration {
         let shown = try self.certificate(component)
         let port = self.options.apiServer.port
-        return ClientConfiguration(component, showing: shown, authorityPEM: self.authorityPEM, port: port)
+        return ClientConfiguration(component, showing: shown, caPEM: self.caPEM, port: port)
     }
 
     package func client(_ component: ClusterCertificate) throws -> KubernetesClient {
@@ -105,7 +105,7 @@ package final class ControlPlaneClients: Sendable {
     func securePlace(port: Int) throws -> (address: HTTPEndpoint, tls: TLSServerConfiguration)? {
         let tls = TLSServerConfiguration(
             certificate: try self.certificate(.kubeletServer),
-            clientCAPEM: self.authorityPEM,
+            clientCAPEM: self.caPEM,
             clientCertificates: .optional
         )
         return self.options.metricsAddress.map { (.tcp(host: $0, port: port), tls) }

@@ -113,11 +113,11 @@ package struct NodeContext: Sendable {
                 let host = self.options.nodeName
                 await Quarantine.current.report(through: client, host: host, logger: self.logger)
             }
-            if let board = self.supervisor.board {
-                group.addLoop("crash events") { try await self.announceCrashes(on: board) }
+            if let processTable = self.supervisor.processTable {
+                group.addLoop("crash events") { try await self.announceCrashes(on: processTable) }
             }
             group.addLoop("upkeep") {
-                var spareFiles = SpareFileKeeper(self.options, logger: self.logger)
+                var spareFiles = SpareFileReconciler(self.options, logger: self.logger)
                 while true {
                     try await self.clock.tick(every: Self.reconcileInterval)
                     await self.logger.attempt { try spareFiles.pass() }
@@ -160,11 +160,11 @@ package struct NodeContext: Sendable {
     }
 
     /// Records a Warning event on the Node for each crash of one of its processes, until the task is cancelled.
-    private func announceCrashes(on board: ProcessBoard) async throws {
+    private func announceCrashes(on processTable: ProcessTable) async throws {
         while true {
             try await self.clock.tick(every: Self.reconcileInterval)
             await self.logger.attempt {
-                try await board.announceCrashes { try await self.recordWarning($0, reason: "ProcessCrashed") }
+                try await processTable.announceCrashes { try await self.recordWarning($0, reason: "ProcessCrashed") }
             }
         }
     }

@@ -7,24 +7,24 @@ package struct ProcessCredentials: Equatable, Sendable {
     var version: String
     /// See `ClusterIdentity.generationInForce`.
     var generation: Int
-    var authorityPEM: String
+    var caPEM: String
     /// The cluster CA's key; empty for a process that signs nothing.
     var authorityKeyPEM: String
     /// A key pair for each of `ProcessRole.certificates`.
     package var pairs: [KeyPair]
 
-    package init(version: String, generation: Int, authorityPEM: String, authorityKeyPEM: String, pairs: [KeyPair]) {
+    package init(version: String, generation: Int, caPEM: String, authorityKeyPEM: String, pairs: [KeyPair]) {
         self.version = version
         self.generation = generation
-        self.authorityPEM = authorityPEM
+        self.caPEM = caPEM
         self.authorityKeyPEM = authorityKeyPEM
         self.pairs = pairs
     }
 
-    /// The form in which they stand on the `ProcessBoard`.
+    /// The form in which they stand on the `ProcessTable`.
     package var texts: [String] {
         let pairs = self.pairs.flatMap { [$0.certificatePEM, $0.privateKeyPEM] }
-        return [self.version, "\(self.generation)", self.authorityPEM, self.authorityKeyPEM] + pairs
+        return [self.version, "\(self.generation)", self.caPEM, self.authorityKeyPEM] + pairs
     }
 }
 
@@ -35,7 +35,7 @@ extension ProcessCredentials {
         self.init(
             version: texts[0],
             generation: generation,
-            authorityPEM: texts[2],
+            caPEM: texts[2],
             authorityKeyPEM: texts[3],
             pairs: stride(from: 4, to: texts.count, by: 2).map {
                 KeyPair(certificatePEM: texts[$0], privateKeyPEM: texts[$0 + 1])

@@ -81,7 +81,7 @@ package struct Remedies: Codable, Sendable {
     /// - Parameters:
     ///   - others: the other members, as they answer now.
     ///   - salvage: the steps that may save what the store holds.
-    package func replaceStore(others: [SurveyedMember], salvage: [RemedyStep]? = nil) -> [RemedyStep] {
+    package func replaceStore(others: [MemberReport], salvage: [RemedyStep]? = nil) -> [RemedyStep] {
         let answering = others.filter { $0.failure == nil }
         let sound = answering.filter(\.isSound)
         if let sponsor = (sound + answering).first(where: \.knowsLeader) { return self.rejoin(through: sponsor.name) }

@@ -10,7 +10,7 @@ package struct ServiceUnit {
     /// The unit's `TimeoutStartSec`.
     package static let startTimeout = Duration.seconds(300)
     /// The file that makes the unit start a program on trial. Being in /run, it does not survive a reboot.
-    private static let trialPath = "/run/systemd/system/\(Self.name).d/zz-upgrade.conf"
+    private static let provisionalPath = "/run/systemd/system/\(Self.name).d/zz-upgrade.conf"
 
     package let manager: UnitManager
     package let options: ClusterOptions
@@ -37,12 +37,12 @@ package struct ServiceUnit {
     }
 
     /// Makes the unit start another program until the next boot, or its own again for nil. systemd must then reload.
-    package static func setTrial(of program: String?) throws {
-        guard let program else { return try Files.remove(Self.trialPath) }
+    package static func setProvisional(of program: String?) throws {
+        guard let program else { return try Files.remove(Self.provisionalPath) }
         let quoted = program.replacing("\\", with: "\\\\").replacing("\"", with: "\\\"").replacing("%", with: "%%")
         let text = "[Service]\nExecStart=\nExecStart=\"\(quoted)\" up $MARTLET_FLAGS\n"
-        try Files.makeDirectories(Files.parent(Self.trialPath))
-        try Files.replace(Self.trialPath, with: Array(text.utf8), mode: 0o644)
+        try Files.makeDirectories(Files.parent(Self.provisionalPath))
+        try Files.replace(Self.provisionalPath, with: Array(text.utf8), mode: 0o644)
     }
 
     /// True if the unit starts at each boot.
@@ -54,7 +54,7 @@ package struct ServiceUnit {
     /// Stops and disables the unit, which would make a new cluster at the next boot.
     package func disable(console: Console) async throws {
         try await self.stop()
-        try Self.setTrial(of: nil)
+        try Self.setProvisional(of: nil)
         guard self.isEnabled else { return }
         try await console.step("\(Self.name) disabled") { try await self.manager.setEnabled(false, Self.name) }
     }

@@ -145,7 +145,7 @@ package struct ClusterConfiguration: Sendable {
         if let declared = self.file[\.$role], declared != role {
             let remedy = "change that key, or set the machine up with \(declared.command)"
             let setting = self.file.setting(NodeSettings.descriptor(\.$role))
-            throw setting.refusal("is set, but this would start the machine as \(role.rawValue): \(remedy)")
+            throw setting.error("is set, but this would start the machine as \(role.rawValue): \(remedy)")
         }
         self.record.role = role
         guard role == .worker else { return }
@@ -191,20 +191,20 @@ package struct ClusterConfiguration: Sendable {
     }
 
     /// Sentences about the settings that have no effect.
-    package var remarks: [String] {
+    package var notes: [String] {
         let gates = self.settings[\.$featureGates]?.withoutEffect ?? []
-        return [self.saved.damage].compactMap(\.self) + self.fileRemarks
+        return [self.saved.damage].compactMap(\.self) + self.fileNotes
             + gates.map { "The feature gate \($0) has no effect in Martlet." }
     }
 
     /// One sentence for each key of the configuration file that has no effect, or has been removed.
-    private var fileRemarks: [String] {
+    private var fileNotes: [String] {
         guard self.filePath != nil else {
             let files = (try? SettingsFile.files(at: SettingsFile.defaultPath)) ?? []
             return files.prefix(1).map { "\($0) is not read, because this cluster has its own --state-dir." }
         }
         let saved = self.saved.record.settings
-        var remarks: [String] = []
+        var notes: [String] = []
         var unused: [String] = []
         for setting in NodeSettings.schema.settings
         where !setting.traits.contains(.fileOnly) && !self.isFromFile(setting) {
@@ -212,19 +212,19 @@ package struct ClusterConfiguration: Sendable {
             switch (self.file.entries[setting]?.origin.place, self.settings.entries[setting]) {
             case (.some, nil): unused.append(key)
             case (let place?, _) where self.commandLine.entries[setting] != nil:
-                remarks.append("The flag \(setting.shortFlag) overrides \(key) in \(place).")
+                notes.append("The flag \(setting.shortFlag) overrides \(key) in \(place).")
             case (let place?, let entry?):
-                remarks.append(
+                notes.append(
                     "\(key) is \(setting.form.text(of: entry.value)) from an earlier command, not what \(place) says; "
                         + "`martlet config unset \(key)` goes back to that."
                 )
             case (nil, nil)
             where saved.entries[setting] != nil && self.changed.contains(setting) && !self.isAsked(setting):
-                remarks.append("\(key) is no longer in the configuration file, and has its default.")
+                notes.append("\(key) is no longer in the configuration file, and has its default.")
             default: break
             }
         }
-        return remarks + (unused.isEmpty ? [] : ["Only control planes use \(unused.joined(separator: ", "))."])
+        return notes + (unused.isEmpty ? [] : ["Only control planes use \(unused.joined(separator: ", "))."])
     }
 
     /// Makes these the node's saved settings.

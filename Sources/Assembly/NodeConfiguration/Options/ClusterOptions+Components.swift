@@ -37,7 +37,7 @@ extension ClusterOptions {
         guard modes.isSuperset(of: ["Node", "RBAC"]) || modes.contains("AlwaysAllow") else {
             let section = self.apiServer.authorization
             let setting: any AnySetting = section.configFile == nil ? section.$modes : section.$configFile
-            throw setting.refusal("must include Node and RBAC, by which the components get their rights")
+            throw setting.error("must include Node and RBAC, by which the components get their rights")
         }
     }
 
@@ -121,7 +121,7 @@ extension ClusterOptions {
             let online = Files.line("/sys/devices/system/cpu/online").flatMap({ CPUSet($0) }),
             !cpus.isSubset(of: online)
         {
-            throw self.kubelet.$reservedSystemCPUs.refusal(
+            throw self.kubelet.$reservedSystemCPUs.error(
                 "cannot be reserved: this machine has only the CPUs \(online)"
             )
         }
@@ -129,7 +129,7 @@ extension ClusterOptions {
         for (resource, capacity) in [("cpu", Int64(sysconf(Int32(_SC_NPROCESSORS_ONLN)))), ("memory", memory)] {
             guard let reserved = kubelet.reserved[resource], reserved > Quantity(capacity) else { continue }
             let other = self.kubelet.$kubeReserved
-            throw self.kubelet.$systemReserved.refusal(
+            throw self.kubelet.$systemReserved.error(
                 "and \(other) take \(reserved) of \(resource), of only \(capacity)"
             )
         }
@@ -141,6 +141,6 @@ extension ClusterOptions {
         let place = Files.nearestExisting(path)
         let isDirectory = access(place + "/.", F_OK) == 0
         guard isDirectory == (place == path) || geteuid() == 0 && access(place, W_OK) != 0 else { return }
-        throw self.apiServer.audit.$logPath.refusal("cannot be used: no file can be written there")
+        throw self.apiServer.audit.$logPath.error("cannot be used: no file can be written there")
     }
 }

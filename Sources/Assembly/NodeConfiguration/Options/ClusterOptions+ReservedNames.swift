@@ -33,9 +33,9 @@ extension ClusterOptions {
         cluster.apiServer.extraSANs = shared.apiServer.extraSANs
         cluster.loadBalancers = shared.loadBalancers
         for name in self.ownNames {
-            guard let objection = cluster.reservedNames.conflict(with: name) else { continue }
+            guard let problem = cluster.reservedNames.conflict(with: name) else { continue }
             let flag = name == self.nodeName ? "--node-name" : "--node-ip"
-            throw BootstrapError(.badOption, "\(objection), so no node may have it: choose another with \(flag)")
+            throw BootstrapError(.badOption, "\(problem), so no node may have it: choose another with \(flag)")
         }
     }
 }

@@ -50,7 +50,7 @@ package struct AuthenticationSection: SettingsSection {
         configuration.files.authentication = self.configFile
         guard let paths = file.anonymousPaths else { return }
         guard self.anonymous == nil else {
-            throw self.$anonymous.refusal("cannot be set while the file in \(self.$configFile) has the field anonymous")
+            throw self.$anonymous.error("cannot be set while the file in \(self.$configFile) has the field anonymous")
         }
         configuration.anonymousPaths = paths
     }

@@ -42,7 +42,7 @@ package struct DashboardSection: SettingsSection {
         guard self.enabled else { return nil }
         guard let issuer = issuers.first else {
             guard let setting = self.oidc.settings.first(where: { $0.isChanged }) else { return nil }
-            throw setting.refusal("needs an OIDC provider in apiServer.oidc")
+            throw setting.error("needs an OIDC provider in apiServer.oidc")
         }
         let base = issuer.url.hasSuffix("/") ? String(issuer.url.dropLast()) : issuer.url
         var login = OpenIDLogin(

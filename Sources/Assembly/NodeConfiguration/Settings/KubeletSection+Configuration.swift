@@ -134,7 +134,7 @@ extension KubeletSection {
     private func applyPods(to configuration: inout Kubelet.Configuration) throws {
         if self.$imagePullCredentialsVerificationPolicy.isSet, !self.featureGates.has(.kubeletEnsureSecretPulledImages)
         {
-            throw self.$imagePullCredentialsVerificationPolicy.refusal(
+            throw self.$imagePullCredentialsVerificationPolicy.error(
                 "needs the feature gate KubeletEnsureSecretPulledImages"
             )
         }
@@ -166,13 +166,13 @@ extension KubeletSection {
         do {
             return try CredentialProvider.all(in: Array(text.utf8), programs: directory)
         } catch {
-            throw self.$imageCredentialProviderConfig.refusal("cannot be used: \("\(error)")")
+            throw self.$imageCredentialProviderConfig.error("cannot be used: \("\(error)")")
         }
     }
 
     private func applyResources(to configuration: inout Kubelet.Configuration) throws {
         if self.failCgroupV1, !CgroupLayout(try LinuxSystemCalls().mountTable()).isUnified {
-            throw self.$failCgroupV1.refusal("is set, and this machine has cgroup v1: set it to false")
+            throw self.$failCgroupV1.error("is set, and this machine has cgroup v1: set it to false")
         }
         configuration.cgroupDriver = self.cgroupDriver ?? .cgroupfs
         configuration.refusesCgroupV1 = self.failCgroupV1

@@ -139,7 +139,7 @@ package struct KubeletSection: SettingsSection {
         with -compressible; or none.
         """,
         rule: SettingRule {
-            $0 == ["none"] || $0.allSatisfy { NodeEnforcement(rawValue: $0) != nil } ? nil : Self.enforcementObjection
+            $0 == ["none"] || $0.allSatisfy { NodeEnforcement(rawValue: $0) != nil } ? nil : Self.enforcementProblem
         }
     )
     var enforceNodeAllocatable = ["pods"]
@@ -221,7 +221,7 @@ package struct KubeletSection: SettingsSection {
 
     package init() {}
 
-    private static let enforcementObjection =
+    private static let enforcementProblem =
         "must be none, or some of \(NodeEnforcement.allCases.map(\.rawValue).joined(separator: ", "))"
 
     private static func isImagePattern(_ pattern: String) -> Bool {
@@ -246,7 +246,7 @@ extension KubeletSection {
         init(json: JSONValue) throws(InvalidSetting) {
             guard json.object != nil else { throw InvalidSetting("is not a map, as in memory.available<100Mi") }
             self.values = try .init(json: json)
-            if let objection = KubeletSection.objection(toSignals: self.values.keys) { throw InvalidSetting(objection) }
+            if let problem = KubeletSection.problem(toSignals: self.values.keys) { throw InvalidSetting(problem) }
         }
 
         var json: JSONValue { self.values.json }
@@ -326,7 +326,7 @@ extension KubeletSection {
         var idsPerPod: Int64 = 65_536
     }
 
-    fileprivate static func objection(toSignals names: some Sequence<String>) -> String? {
+    fileprivate static func problem(toSignals names: some Sequence<String>) -> String? {
         let known = EvictionSignal.allCases.map(\.rawValue)
         return names.filter { !known.contains($0) }.min().map {
             "has the unknown signal \($0): use \(known.joined(separator: ", "))"
@@ -336,7 +336,7 @@ extension KubeletSection {
 
 extension SettingRule {
     fileprivate static func signals<Item>() -> Self where Value == [String: Item] {
-        Self { KubeletSection.objection(toSignals: $0.keys) }
+        Self { KubeletSection.problem(toSignals: $0.keys) }
     }
 }
 
@@ -350,7 +350,7 @@ extension SettingRule where Value == [String: Quantity] {
 extension KubeletSection: NodeBoundSection {
     package func validate(_ problems: inout SettingProblems, in options: ClusterOptions) {
         // Only a kubelet that runs alone may leave the choice to the kernel.
-        if let objection = SettingRule.port.validate(self.port) { problems.add(self.$port, "\(objection)") }
+        if let problem = SettingRule.port.validate(self.port) { problems.add(self.$port, "\(problem)") }
     }
 
     package func ports(_ options: ClusterOptions) -> [PortClaim] {

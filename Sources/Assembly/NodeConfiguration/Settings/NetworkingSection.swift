@@ -49,9 +49,9 @@ package struct NetworkingSection: NodeBoundSection {
         let pods = options.podRanges
         let services = options.serviceRanges
         if pods.map(\.family) != services.map(\.family) {
-            let objection: SettingPhrase =
+            let problem: SettingPhrase =
                 "must have the IP families of \(self.$serviceCIDRs) \(services.flagText), in that order"
-            problems.add(self.$podCIDRs, objection)
+            problems.add(self.$podCIDRs, problem)
         }
         for (pods, services) in zip(pods, services) where pods.overlaps(services) {
             let free = RangeKind.services.candidates(pods.family).first { !$0.overlaps(pods) }

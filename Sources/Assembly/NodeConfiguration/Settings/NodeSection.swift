@@ -35,8 +35,8 @@ package struct NodeSection: NodeBoundSection {
     package func validate(_ problems: inout SettingProblems, in options: ClusterOptions) {
         let network = options.networking
         for address in self.ips ?? [] where !options.families.contains(address.family) {
-            let objection: SettingPhrase = "is of no IP family of \(network.$podCIDRs) and \(network.$serviceCIDRs)"
-            problems.add(self.$ips, objection, item: address.description)
+            let problem: SettingPhrase = "is of no IP family of \(network.$podCIDRs) and \(network.$serviceCIDRs)"
+            problems.add(self.$ips, problem, item: address.description)
         }
         if options.isWorker, let key = self.labels.keys.filter({ !KubeletLabels.isAllowed($0) }).min() {
             let remedy = "an administrator can, with `kubectl label node`"

@@ -154,8 +154,8 @@ extension ShutdownPeriod: SettingValue {
 
 extension AnySetting {
     /// Returns the error for a value that cannot be used.
-    package func refusal(_ objection: SettingPhrase) -> BootstrapError {
-        BootstrapError(.badOption, self.problem(objection))
+    package func error(_ problem: SettingPhrase) -> BootstrapError {
+        BootstrapError(.badOption, self.problem(problem))
     }
 }
 
@@ -167,7 +167,7 @@ extension Setting where Value == String? {
         do {
             return try parse(RequiredFile.read(path))
         } catch {
-            throw self.refusal("cannot be used: \("\(error)")")
+            throw self.error("cannot be used: \("\(error)")")
         }
     }
 }

@@ -93,8 +93,8 @@ extension [CIDR] {
         guard let ranges = try? [CIDR](flagText: text) else {
             throw BootstrapError(.badOption, "\(flag) \(text) is not \(Self.form.summary)")
         }
-        if let objection = SettingRule.networks({ _ in nil }).validate(ranges) {
-            throw BootstrapError(.badOption, "\(flag) \(text) \(objection)")
+        if let problem = SettingRule.networks({ _ in nil }).validate(ranges) {
+            throw BootstrapError(.badOption, "\(flag) \(text) \(problem)")
         }
         self = ranges
     }

@@ -46,8 +46,8 @@ package struct StoreSection: SettingsSection {
 
     package func validate(_ problems: inout SettingProblems) {
         if self.electionTimeoutMilliseconds / 5 < self.heartbeatIntervalMilliseconds {
-            let objection: SettingPhrase = "must be at least 5 times \(self.$heartbeatIntervalMilliseconds)"
-            problems.add(self.$electionTimeoutMilliseconds, objection)
+            let problem: SettingPhrase = "must be at least 5 times \(self.$heartbeatIntervalMilliseconds)"
+            problems.add(self.$electionTimeoutMilliseconds, problem)
         }
         guard !self.etcd.servers.isEmpty else { return }
         for setting in self.timing + [self.$quotaBytes] where setting.isChanged {

@@ -9,7 +9,7 @@ internal import NodeState
 internal import Settings
 internal import Supervision
 
-/// The files that a deputy opens or changes for its process. All others stay closed to that process.
+/// The files that a helper opens or changes for its process. All others stay closed to that process.
 struct FileGrants {
     private static let configurationBytesMax = 4 << 20
 

@@ -75,11 +75,11 @@ package struct ProcessJail: Sendable {
         let layout = ClusterLayout(options)
         try Files.makeDirectories(layout.pki, mode: 0o700)
         // A store that is missing must stay so, since its directory may be about to be put back.
-        if options.runsStore, StoreRecord(layout).fault(of: options) == nil {
+        if options.runsStore, StoreRecord(layout).failure(of: options) == nil {
             try Files.makeDirectories(layout.store, mode: 0o700)
         }
         let above = options.hostDirectory.map { [$0, Files.parent(options.dataDirectory)] } ?? []
-        // It then needs no deputy to see that the audit log is still the file that it has open.
+        // It then needs no helper to see that the audit log is still the file that it has open.
         let below = options.auditLogPath == layout.auditLog ? [Files.parent(layout.auditLog)] : []
         for path in below { try? Files.makeDirectories(path, mode: 0o700) }
         for path in (above + [options.dataDirectory] + below.filter(Files.exists)).map({ $0 + "/." }) {

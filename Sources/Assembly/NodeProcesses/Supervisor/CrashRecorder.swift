@@ -23,12 +23,12 @@ struct CrashRecorder {
     }
 
     /// Starts recording crashes, and skipping objects that have caused two. Call it in the forked process.
-    func install(ledger: CrashHistory) {
+    func install(history: CrashHistory) {
         // The memory is in use until the process ends.
         for memory in [self.record, self.work] { _ = Unmanaged.passRetained(memory) }
         martlet_record_crash(self.record.start.assumingMemoryBound(to: martlet_crash.self))
         let seconds = Self.workSecondsMax
-        let quarantine = Quarantine(history: ledger, slots: WorkSlots(memory: self.work.start)) { isLimited in
+        let quarantine = Quarantine(history: history, slots: WorkSlots(memory: self.work.start)) { isLimited in
             if isLimited { martlet_begin_time_limit(seconds) } else { martlet_end_time_limit() }
         }
         quarantine.install()

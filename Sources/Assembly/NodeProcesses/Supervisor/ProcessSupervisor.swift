@@ -23,7 +23,7 @@ package final class ProcessSupervisor {
     }
 
     private let roles: [ProcessRole]
-    private let board: ProcessBoard
+    private let processTable: ProcessTable
     private let network: NetworkFollower
     private let crashes: CrashDirectory
     private let loopRecord: LoopRecord
@@ -33,16 +33,16 @@ package final class ProcessSupervisor {
     private let logger: Logger
     private let clock = SystemWallClock()
     private var schedule: ProcessSchedule
-    private var ledger = CrashHistory()
+    private var history = CrashHistory()
     private var running: [Int32: Running] = [:]
     /// The processes that are writing crash reports.
     private var reporters: Set<Int32> = []
 
-    package init(_ options: ClusterOptions, board: ProcessBoard, log: LogRotation, logger: Logger) {
+    package init(_ options: ClusterOptions, processTable: ProcessTable, log: LogRotation, logger: Logger) {
         self.network = NetworkFollower(options, now: self.clock.steady(), logger: logger)
         let layout = ClusterLayout(options)
         self.roles = options.processes
-        self.board = board
+        self.processTable = processTable
         self.crashes = CrashDirectory(path: layout.crashes)
         self.loopRecord = LoopRecord(layout)
         self.log = log
@@ -54,15 +54,15 @@ package final class ProcessSupervisor {
     package var options: ClusterOptions { self.network.options }
 
     /// Tells the supervisor, from one of its processes, that this process has finished its start.
-    static func announceStart(of role: ProcessRole, on board: ProcessBoard) {
-        board[role].didStart()
+    static func announceStart(of role: ProcessRole, on processTable: ProcessTable) {
+        processTable[role].didStart()
         Self.wake()
     }
 
-    /// Makes the supervisor look at the board, from one of its processes.
+    /// Makes the supervisor look at the table, from one of its processes.
     static func wake() {
         // Without the signal, the supervisor notices at its next look.
-        if kill(getppid(), SIGUSR1) != 0 { _ = try? DeputyTask.wakeSupervisor.run() }
+        if kill(getppid(), SIGUSR1) != 0 { _ = try? PrivilegedTask.wakeSupervisor.run() }
     }
 
     /// Runs the processes until SIGTERM or SIGINT, and returns when all have ended.
@@ -79,12 +79,12 @@ package final class ProcessSupervisor {
         Signal.ignoreBrokenPipes()
         let reaper = try Reaper(signals: [Signal.terminate, Signal.interrupt, Signal.child, SIGUSR1])
         self.attempt("failed to read the list of objects that caused crashes") {
-            self.ledger = try self.crashes.ledger()
+            self.history = try self.crashes.history()
         }
         var report = ServiceReport(watchdogTimeout: ServiceNotifier.watchdogTimeout, now: self.clock.steady())
         while self.schedule.stop == nil || !self.running.isEmpty || !self.reporters.isEmpty {
             for role in self.schedule.takeDue(now: self.clock.steady()) where self.start(role, main) { didFork(role) }
-            self.board.supervisor.publish(self.schedule.lives)
+            self.processTable.supervisor.publish(self.schedule.lives)
             try self.wait(for: reaper)
             // Signals are read first: a terminal sends SIGINT to all processes, and their exits are then not failures.
             while let number = try reaper.nextSignal() {
@@ -99,7 +99,7 @@ package final class ProcessSupervisor {
                 self.stopAll(byForce: self.clock.steady() >= stop.deadline)
             } else if self.schedule.isStarting, self.isReady {
                 self.schedule.isStarting = false
-                self.board.supervisor.didStart()
+                self.processTable.supervisor.didStart()
                 didBecomeReady()
             }
             ServiceNotifier.send(report.update(self.state, now: self.clock.steady()))
@@ -109,12 +109,14 @@ package final class ProcessSupervisor {
         if let status = self.schedule.stop?.status, status != 0 { throw ExitStatus(status) }
     }
 
-    private var isReady: Bool { self.roles.allSatisfy { !$0.isNeededForReadiness || self.board[$0].hasStarted } }
+    private var isReady: Bool { self.roles.allSatisfy { !$0.isNeededForReadiness || self.processTable[$0].hasStarted } }
 
     private var state: ServiceReport.State {
         if let stop = self.schedule.stop { return .stopping(hasFailed: stop.status != 0) }
         guard self.schedule.isStarting else { return .ready }
-        return .starting(self.roles.filter { $0.isNeededForReadiness && !self.board[$0].hasStarted }.map(\.processName))
+        return .starting(
+            self.roles.filter { $0.isNeededForReadiness && !self.processTable[$0].hasStarted }.map(\.processName)
+        )
     }
 
     private func wait(for reaper: Reaper) throws {
@@ -136,7 +138,7 @@ package final class ProcessSupervisor {
             let pid = try ForkedProcess.start {
                 CurrentProcess.setName(role.processName)
                 OOMAdjustment.current = role.oomScore
-                recorder.install(ledger: self.ledger)
+                recorder.install(history: self.history)
                 try main(role)
             }
             self.running[pid] = Running(role: role, recorder: recorder)
@@ -150,7 +152,10 @@ package final class ProcessSupervisor {
 
     private func killHungProcesses() {
         for (pid, process) in self.running where !process.watchdog.hasExpired {
-            self.running[pid]?.watchdog.check(self.board[process.role].heartbeat.read(), now: self.clock.steady())
+            self.running[pid]?.watchdog.check(
+                self.processTable[process.role].heartbeat.read(),
+                now: self.clock.steady()
+            )
             if self.running[pid]?.watchdog.hasExpired == true { kill(pid, Signal.kill) }
         }
     }
@@ -158,19 +163,20 @@ package final class ProcessSupervisor {
     /// Writes the record of the loops if it has changed. A process that hangs cannot report its own.
     private func recordLoops() {
         let now = self.clock.now()
-        let obstacle = "the process hangs, and is restarted after \(Watchdog.timeoutSeconds) s"
+        let blocker = "the process hangs, and is restarted after \(Watchdog.timeoutSeconds) s"
         let hung = self.running.values.compactMap { process in
             process.watchdog.silence.map {
-                LoopHealth(name: process.role.processName, stuckSince: (now - $0).secondsSinceEpoch, blocker: obstacle)
+                LoopHealth(name: process.role.processName, stuckSince: (now - $0).secondsSinceEpoch, blocker: blocker)
             }
         }
-        if Set(hung.map(\.name)) != Set(self.board.supervisor.loops.map(\.name)) {
-            self.board.supervisor.publish(loops: hung)
+        if Set(hung.map(\.name)) != Set(self.processTable.supervisor.loops.map(\.name)) {
+            self.processTable.supervisor.publish(loops: hung)
         }
-        let versions = [self.board.supervisor.loopsVersion] + self.roles.map { self.board[$0].loopsVersion }
+        let versions =
+            [self.processTable.supervisor.loopsVersion] + self.roles.map { self.processTable[$0].loopsVersion }
         let isCurrent = versions == self.recordedLoops && Files.exists(self.loopRecord.path)
         // After an error, such as a full disk, the next iteration tries again.
-        guard !isCurrent, (try? self.loopRecord.write(self.board.loops)) != nil else { return }
+        guard !isCurrent, (try? self.loopRecord.write(self.processTable.loops)) != nil else { return }
         self.recordedLoops = versions
     }
 
@@ -183,7 +189,7 @@ package final class ProcessSupervisor {
         guard let (roles, deadline) = self.schedule.restart else { return }
         self.stop(roles, byForce: now >= deadline)
         guard !self.running.values.contains(where: { roles.contains($0.role) }) else { return }
-        if roles.contains(.api) { self.board.forgetAPIServer() }
+        if roles.contains(.api) { self.processTable.forgetAPIServer() }
         self.schedule.finishRestart(now: now)
     }
 
@@ -203,7 +209,7 @@ package final class ProcessSupervisor {
     private func ended(_ exit: Reaper.Exit) {
         self.reporters.remove(exit.pid)
         guard let process = self.running.removeValue(forKey: exit.pid) else { return }
-        self.board[process.role].publish(loops: [])
+        self.processTable[process.role].publish(loops: [])
         guard exit.status > 128 else { return self.restart(process.role, after: .exit(status: exit.status)) }
         let signal = exit.status - 128
         let evidence = process.recorder.evidence()
@@ -230,10 +236,10 @@ package final class ProcessSupervisor {
         )
     }
 
-    /// Counts the crash against its suspects, and has the report written. The ledger in memory is the one that counts,
+    /// Counts the crash against its suspects, and has the report written. The history in memory is the one that counts,
     /// so that objects are skipped even while the disk is full.
     private func record(_ report: CrashReport) {
-        for suspect in report.suspects { self.ledger.record(suspect, now: report.time) }
+        for suspect in report.suspects { self.history.record(suspect, now: report.time) }
         self.logger.error(
             "process crashed",
             metadata: [
@@ -242,9 +248,11 @@ package final class ProcessSupervisor {
             ]
         )
         let summary = "\(report.summary). The report is \(self.crashes.path)/\(report.fileName)"
-        self.board.crashes.write(self.board.crashes.read().suffix(CrashDirectory.reportsMax - 1) + [summary])
+        self.processTable.crashes.write(
+            self.processTable.crashes.read().suffix(CrashDirectory.reportsMax - 1) + [summary]
+        )
         self.attempt("failed to save the crash report") {
-            if !report.suspects.isEmpty { try self.crashes.save(self.ledger) }
+            if !report.suspects.isEmpty { try self.crashes.save(self.history) }
             try self.crashes.save(report.text(describe: CrashReport.number), as: report.fileName)
         }
         guard !report.frames.isEmpty else { return }

@@ -25,7 +25,7 @@ package struct FindingRecord: Sendable {
     package let path: String
 
     package init(_ layout: ClusterLayout, _ topic: Topic) {
-        // A reboot mends no backup, and the next attempt may take hours to fail. So that record is with the data.
+        // A reboot repairs no backup, and the next attempt may take hours to fail. So that record is with the data.
         self.path = topic == .backup ? "\(layout.lastBackup.path).json" : "\(layout.health).\(topic.rawValue).json"
     }
 

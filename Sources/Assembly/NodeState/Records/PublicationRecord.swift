@@ -18,7 +18,7 @@ package struct PublicationRecord: Codable, Equatable, Sendable {
         }
     }
 
-    /// The `LocalCluster.shapeSettings` that the keeper follows.
+    /// The `LocalCluster.shapeSettings` that the reconciler follows.
     package var flags: [String: String]
     package var entries: [Entry]
 
@@ -27,7 +27,7 @@ package struct PublicationRecord: Codable, Equatable, Sendable {
         self.entries = entries
     }
 
-    /// Returns the record of the keeper or the node that runs; nil if there is none.
+    /// Returns the record of the reconciler or the node that runs; nil if there is none.
     package static func read(_ layout: ClusterLayout) -> PublicationRecord? {
         guard ProcessLock.holder(path: layout.pidFile) != nil else { return nil }
         return try? JSONFile.read(PublicationRecord.self, at: layout.publishedPorts)

@@ -17,7 +17,7 @@ package struct BootstrapError: Error, Sendable, CustomStringConvertible {
     package var code: Code
     /// The operation and the object, in lower case.
     package var message: String
-    /// The fault and its remedy as typed values; nil if `message` is all there is.
+    /// The problem and its remedy as typed values; nil if `message` is all there is.
     private(set) var finding: Finding?
 
     /// Makes an error of the given kind.
@@ -47,7 +47,7 @@ package struct BootstrapError: Error, Sendable, CustomStringConvertible {
             case let failure? where failure.isNotFound: "Check that path"
             case nil where error is StatusError || error is TransportError:
                 "See whether `martlet status` on the control plane finds it healthy"
-            default: "Mend that, with the help of `martlet check`"
+            default: "Fix that, with the help of `martlet check`"
             }
         return BootstrapError(.process, "\(error)\n\(step), and run this command again.")
     }

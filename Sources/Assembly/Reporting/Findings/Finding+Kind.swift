@@ -25,8 +25,9 @@ extension Finding {
         // Local volumes
         case volumeMissing, volumeOutdated, volumeWaiting, volumeStray, volumeDeleting
 
-        // Trials
-        case podNetwork, trialFailed
+        // Checks
+        case podNetwork
+        case checkFailed = "trialFailed"
 
         /// A finding of another version, whose kind this one does not know.
         case other

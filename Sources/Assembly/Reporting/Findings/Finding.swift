@@ -1,11 +1,11 @@
 /// Something that needs attention, as the preflight checks, `martlet status` and `martlet check` report it.
 package struct Finding: Hashable, Sendable {
     package var kind: Kind
-    /// The fault that was seen.
+    /// The problem that was seen.
     package var what: String
     /// Its likely cause; nil if `what` names it.
     package var cause: String?
-    /// The steps that mend it, in order; none if `what` names them.
+    /// The steps that fix it, in order; none if `what` names them.
     package var steps: [RemedyStep]
 
     package init(_ kind: Kind, _ what: String, cause: String? = nil, steps: [RemedyStep] = []) {
@@ -21,12 +21,12 @@ package struct Finding: Hashable, Sendable {
     }
 
     /// Makes the finding for an error with which a start has failed, or would fail.
-    package init(refusal error: any Error, start: RemedyStep) {
+    package init(startError error: any Error, start: RemedyStep) {
         self =
             (error as? BootstrapError)?.finding ?? Finding(.startRefused, "the node does not start", cause: "\(error)")
         guard self.steps.isEmpty else { return }
         self.steps = [start]
-        self.steps[0].text = "mend that, then \(start.words)"
+        self.steps[0].text = "fix that, then \(start.words)"
     }
 
     /// The steps as a sentence. It is derived from them, so that people and programs get the same advice.
@@ -34,7 +34,7 @@ package struct Finding: Hashable, Sendable {
 
     /// The lines for a terminal.
     package var lines: [String] {
-        let details = [self.cause.map { "cause: \($0)" }, self.remedy.map { "mend:  \($0)" }]
+        let details = [self.cause.map { "Cause: \($0)" }, self.remedy.map { "Fix:   \($0)" }]
         return ["  ✗ \(self.what)"] + details.compactMap(\.self).map { "      \($0)" }
     }
 

@@ -8,7 +8,7 @@ package struct RemedyStep: Codable, Hashable, Sendable {
         case run
         /// Run the command that the step before has printed, with `arguments` after it.
         case runPrinted
-        /// Wait, because Martlet mends the fault by itself.
+        /// Wait, because Martlet fixes the problem by itself.
         case wait
         /// Free space on the disk of `path`.
         case freeSpace
@@ -34,7 +34,7 @@ package struct RemedyStep: Codable, Hashable, Sendable {
         /// The machine's clock is right.
         case clockRight
         /// The restore on this machine is to replace the cluster, and is not only a trial of a backup.
-        case noTrial
+        case noRehearsal = "noTrial"
         /// The operation that the finding is about is to be finished.
         case stillWanted
         /// That operation is to be given up.
@@ -108,7 +108,7 @@ package struct RemedyStep: Codable, Hashable, Sendable {
         case nil: ""
         case .machineLost: "if that is not possible, "
         case .clockRight: "if the clock is right, "
-        case .noTrial: "unless this is only a trial of a backup, "
+        case .noRehearsal: "unless this is only a trial of a backup, "
         case .stillWanted: "to resume it, "
         case .noLongerWanted: "to abandon it, "
         case .dataLost: "if the data cannot be got back, "

@@ -11,10 +11,10 @@ package struct Confirmation: Sendable {
     /// True if standard input is a terminal and `--force` was not given.
     package var isInteractive: Bool { !self.force && isatty(STDIN_FILENO) != 0 }
 
-    /// Asks for confirmation if the command is interactive. Throws an error with `refusal` unless the answer is yes.
-    package func ask(_ console: Console, refusal: String) throws {
+    /// Asks for confirmation if the command is interactive. Throws an error with `message` unless the answer is yes.
+    package func ask(_ console: Console, ifDeclined message: String) throws {
         guard !self.isInteractive || console.confirm("Are you sure you want to proceed?") else {
-            throw BootstrapError(.badOption, refusal)
+            throw BootstrapError(.badOption, message)
         }
     }
 }

@@ -59,7 +59,7 @@ package struct ComponentServer: Sendable {
         }
         // This comes before the review, so that strangers cannot fill its cache with paths and methods.
         guard request.head.method == "GET", Self.guardedPaths.contains(path) else { return .notFound }
-        if let refusal = await self.refusal(of: request, path: path) { return refusal }
+        if let denial = await self.denial(of: request, path: path) { return denial }
         request.connection?.didAuthenticate()
         if let page = self.pages.page(at: path, for: request) { return page }
         var writer = MetricsWriter()
@@ -73,7 +73,7 @@ package struct ComponentServer: Sendable {
         return .init(writer)
     }
 
-    private func refusal(of request: HTTPServerRequest, path: String) async -> PageServer.Page? {
+    private func denial(of request: HTTPServerRequest, path: String) async -> PageServer.Page? {
         var known = self.reviewer.user(certifiedAs: request.peer)
         if known == nil, let token = AccessReviewer.token(of: request) {
             known = await self.reviewer.user(bearing: token)

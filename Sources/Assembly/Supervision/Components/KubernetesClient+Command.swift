@@ -26,8 +26,8 @@ package func withStepTimeout<Result: Sendable>(
     _ awaited: String,
     _ body: @escaping @Sendable () async throws -> Result
 ) async throws -> Result {
-    let complaint = "timed out after a minute waiting for \(awaited): run this command again"
-    return try await withTimeLimit(.seconds(60), complaint: complaint, body)
+    let message = "timed out after a minute waiting for \(awaited): run this command again"
+    return try await withTimeLimit(.seconds(60), message: message, body)
 }
 
 extension Kubeconfig {

@@ -14,18 +14,18 @@ package final class Supervisor: Sendable {
     }
 
     private let clock: any WallClock
-    private let process: (board: ProcessBoard, role: ProcessRole)?
+    private let process: (processTable: ProcessTable, role: ProcessRole)?
     private let record: ComponentRecord?
     private let state: Mutex<State>
 
     /// - Parameters:
     ///   - startTime: the duration of startup; nil if it lasts until `didStart()` is called.
-    ///   - process: the board on which a node's other processes see the components' health. If it is given, startup
+    ///   - process: the table on which a node's other processes see the components' health. If it is given, startup
     ///     ends at the latest when the whole node has started.
     ///   - record: the file in which `martlet status` sees the components' health.
     package init(
         startTime: Duration? = nil,
-        sharing process: (board: ProcessBoard, role: ProcessRole)? = nil,
+        sharing process: (processTable: ProcessTable, role: ProcessRole)? = nil,
         record: ComponentRecord? = nil,
         clock: any WallClock = SystemWallClock()
     ) {
@@ -35,8 +35,8 @@ package final class Supervisor: Sendable {
         self.state = Mutex(State(startEnds: startTime.map { clock.steady() + $0 }))
     }
 
-    /// The board that this process shares with the others of its node; nil for a component that runs alone.
-    package var board: ProcessBoard? { self.process?.board }
+    /// The table that this process shares with the others of its node; nil for a component that runs alone.
+    package var processTable: ProcessTable? { self.process?.processTable }
 
     /// Ends the startup phase. From now on, components that end are restarted.
     package func didStart() {
@@ -80,14 +80,14 @@ package final class Supervisor: Sendable {
     }
 
     private var isStarting: Bool {
-        guard self.process?.board.supervisor.hasStarted != true else { return false }
+        guard self.process?.processTable.supervisor.hasStarted != true else { return false }
         return self.state.withLock { state in state.startEnds.map { self.clock.steady() < $0 } ?? true }
     }
 
     private func change<Result>(_ name: String, _ edit: (inout ComponentLife) -> Result) -> Result {
         self.state.withLock { state in
             let result = edit(&state.lives[name, default: ComponentLife()])
-            if let process = self.process { process.board[process.role].publish(state.lives) }
+            if let process = self.process { process.processTable[process.role].publish(state.lives) }
             self.record?.write(state.lives, clock: self.clock)
             return result
         }

@@ -5,13 +5,13 @@ internal import Reporting
 /// The time after which a server counts as silent for `martlet status`.
 package let probeTimeLimit = Duration.seconds(4)
 
-/// Runs `body`. After the limit, cancels it and throws an error with the complaint.
+/// Runs `body`. After the limit, cancels it and throws an error with the message.
 package func withTimeLimit<Result: Sendable>(
     _ limit: Duration = probeTimeLimit,
-    complaint: String? = nil,
+    message: String? = nil,
     _ body: @escaping @Sendable () async throws -> Result
 ) async throws -> Result {
-    let error = BootstrapError(.notReady, complaint ?? "no answer within \(limit.components.seconds) s")
+    let error = BootstrapError(.notReady, message ?? "no answer within \(limit.components.seconds) s")
     return try await SystemWallClock().withTimeout(limit, throwing: error, body)
 }
 

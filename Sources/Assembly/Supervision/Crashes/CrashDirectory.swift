@@ -9,7 +9,7 @@ package struct CrashDirectory {
     package static let reportsMax = 20
 
     package let path: String
-    /// The build whose crashes the ledger counts. Another build may have fixed them, so it retries all objects.
+    /// The build whose crashes the history counts. Another build may have fixed them, so it retries all objects.
     let build: String
 
     package init(path: String, build: String? = nil) {
@@ -18,7 +18,7 @@ package struct CrashDirectory {
         self.build = build ?? "\(ProgramVersion.text), \(size ?? 0) bytes"
     }
 
-    private var ledgerPath: String { "\(self.path)/objects.json" }
+    private var historyPath: String { "\(self.path)/objects.json" }
 
     /// The paths of the reports, the oldest first.
     package var reports: [String] {
@@ -34,10 +34,10 @@ package struct CrashDirectory {
         try Files.replace("\(self.path)/\(name)", with: Array(text.utf8))
     }
 
-    /// The saved ledger; an empty one if there is none of this build.
-    package func ledger() throws -> CrashHistory {
-        guard Files.exists(self.ledgerPath) else { return CrashHistory() }
-        let saved = try YAMLReader.value(Files.read(self.ledgerPath))
+    /// The saved history; an empty one if there is none of this build.
+    package func history() throws -> CrashHistory {
+        guard Files.exists(self.historyPath) else { return CrashHistory() }
+        let saved = try YAMLReader.value(Files.read(self.historyPath))
         guard saved["build"]?.string == self.build else { return CrashHistory() }
         let entries = (saved["objects"]?.array ?? []).compactMap { entry -> CrashHistory.Entry? in
             guard let suspect = CrashSuspect(fields: entry["object"]?.array?.compactMap(\.string) ?? []),
@@ -48,8 +48,8 @@ package struct CrashDirectory {
         return CrashHistory(entries: entries)
     }
 
-    package func save(_ ledger: CrashHistory) throws {
-        let objects = ledger.entries.map { entry -> JSONValue in
+    package func save(_ history: CrashHistory) throws {
+        let objects = history.entries.map { entry -> JSONValue in
             [
                 "object": .array(entry.suspect.fields.map(JSONValue.string)),
                 "crashes": .integer(Int64(entry.count)),
@@ -58,6 +58,6 @@ package struct CrashDirectory {
         }
         let saved: JSONValue = ["build": .string(self.build), "objects": .array(objects)]
         try Files.makeRestricted(self.path)
-        try Files.replace(self.ledgerPath, with: saved.encoded)
+        try Files.replace(self.historyPath, with: saved.encoded)
     }
 }

@@ -10,8 +10,8 @@ package enum ProcessRole: String, Sendable, CaseIterable {
     /// The name that `ps` shows, of at most 15 bytes.
     package var processName: String { self == .controllers ? "martlet-ctrl" : "martlet-\(self.rawValue)" }
 
-    /// The name of its `ProcessDeputy`.
-    package var deputyName: String { self == .api ? "martlet-api-su" : "martlet-ctrl-su" }
+    /// The name of its `HelperProcess`.
+    package var helperName: String { self == .api ? "martlet-api-su" : "martlet-ctrl-su" }
 
     /// The user IDs to choose from; nil for a process that needs root. Neither systemd nor Debian gives these IDs out,
     /// and images do not use them, as they do those of system accounts.

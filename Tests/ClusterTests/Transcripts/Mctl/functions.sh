@@ -111,8 +111,8 @@ causes() {
     mctl why "$@" -o json | jq -r '.causes[] | "\(.object) \(recurse(.causes[]) | select(.causes == []).reason)"' | sort
 }
 
-# mend ARGUMENT...: runs the commands that `mctl why` suggests, with the blanks filled in.
-mend() { bash -ec "$(mctl why "$@" | sed -n "s/KEY=VALUE/app=hello/; s/^ *Fix: //p")"; }
+# apply_fixes ARGUMENT...: runs the commands that `mctl why` suggests, with the blanks filled in.
+apply_fixes() { bash -ec "$(mctl why "$@" | sed -n "s/KEY=VALUE/app=hello/; s/^ *Fix: //p")"; }
 
 # verdict TARGET: prints what `mctl why` thinks of a connection from the pod `client`.
 verdict() { mctl why connect -n clients client $1 -o json | jq -r '.causes[0].reason // "passes"'; }

@@ -2,7 +2,7 @@
 # Functions for the transcripts about crashes.
 
 # kill_alone NAME: kills one of the node's processes, and waits for its successor. Fails if another one than its
-# deputy has ended. New ones are not compared, since a fork has its parent's name until it takes its own.
+# privileged helper has ended. New ones are not compared, since a fork has its parent's name until it takes its own.
 kill_alone() {
     local old=$(pgrep -x $1)
     local others=$(node_processes | grep -vxF "$(pgrep -x "$1(-su)?")")

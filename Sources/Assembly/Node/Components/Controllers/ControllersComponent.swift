@@ -42,7 +42,7 @@ extension ControlPlaneClients {
         let server = try self.clientConfiguration(.controllerManager)
         var configuration = ControllerManager.Configuration(
             client: try KubernetesClient(server, logger: logger),
-            rootCAPEM: self.authorityPEM,
+            rootCAPEM: self.caPEM,
             clock: self.clock,
             seed: .random(in: 0...UInt64.max),
             logger: logger

@@ -10,18 +10,18 @@ struct DNSObjects: Sendable {
 
     /// Keeps both objects.
     var desired: DesiredObject {
-        DesiredObject(name: "kube-dns") { keeper in
-            _ = try keeper.cache(of: CoreV1.Service.self, ObjectKey(self.service.metadata))
-            _ = try keeper.cache(of: DiscoveryV1.EndpointSlice.self, ObjectKey(self.slice.metadata))
+        DesiredObject(name: "kube-dns") { reconciler in
+            _ = try reconciler.cache(of: CoreV1.Service.self, ObjectKey(self.service.metadata))
+            _ = try reconciler.cache(of: DiscoveryV1.EndpointSlice.self, ObjectKey(self.slice.metadata))
         } keep: {
             try await self.keep(with: $0)
         }
     }
 
-    private func keep(with keeper: ObjectKeeper) async throws {
+    private func keep(with reconciler: ObjectReconciler) async throws {
         let service = self.service
         let slice = self.slice
-        let kept = try await keeper.keep(service) { found in
+        let kept = try await reconciler.keep(service) { found in
             // A selector means that somebody has pointed the Service at other endpoints.
             guard found.spec.selector.isEmpty else { return found }
             guard found.spec.clusterIP == service.spec.clusterIP else { return nil }
@@ -30,8 +30,8 @@ struct DNSObjects: Sendable {
             right.spec.ports = service.spec.ports
             return right
         }
-        guard kept.spec.selector.isEmpty else { return try await self.withdraw(with: keeper) }
-        try await keeper.keep(slice) { found in
+        guard kept.spec.selector.isEmpty else { return try await self.withdraw(with: reconciler) }
+        try await reconciler.keep(slice) { found in
             var right = found
             right.metadata.labels.merge(slice.metadata.labels) { $1 }
             right.endpoints = slice.endpoints
@@ -41,10 +41,10 @@ struct DNSObjects: Sendable {
     }
 
     /// Removes the slice, or the built-in server would answer some of the queries for the cluster's own.
-    private func withdraw(with keeper: ObjectKeeper) async throws {
+    private func withdraw(with reconciler: ObjectReconciler) async throws {
         let key = ObjectKey(self.slice.metadata)
-        guard try keeper.cache(of: DiscoveryV1.EndpointSlice.self, key)?.get(key) != nil else { return }
-        try await keeper.client.delete(DiscoveryV1.EndpointSlice.self, namespace: key.namespace, name: key.name)
+        guard try reconciler.cache(of: DiscoveryV1.EndpointSlice.self, key)?.get(key) != nil else { return }
+        try await reconciler.client.delete(DiscoveryV1.EndpointSlice.self, namespace: key.namespace, name: key.name)
     }
 
     /// True if two port lists are equal apart from the API server's defaults.

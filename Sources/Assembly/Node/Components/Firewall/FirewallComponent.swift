@@ -27,9 +27,9 @@ extension FirewallSection: NodeComponent {
 
     package func removeFromHost(_ options: ClusterOptions) async throws {
         let logger = Logger(label: "firewall") { _ in SwiftLogNoOpLogHandler() }
-        var keeper = try FirewallReconciler(cluster: options.tableName, families: [.ipv4, .ipv6], logger: logger)
-        try await keeper.keep(nil)
-        try await FirewalldPolicy(options: options).remove(from: keeper.snapshot())
+        var reconciler = try FirewallReconciler(cluster: options.tableName, families: [.ipv4, .ipv6], logger: logger)
+        try await reconciler.keep(nil)
+        try await FirewalldPolicy(options: options).remove(from: reconciler.snapshot())
     }
 
     private static func run(on node: NodeContext) async throws {
@@ -54,7 +54,7 @@ private struct FirewallPasses {
     private let added: AddedServiceRanges
     private let ports: [PortClaim]
     private let publishedPorts: PortWatch
-    private var keeper: FirewallReconciler
+    private var reconciler: FirewallReconciler
     /// The firewalls as they were when the work that depends on nothing else was last done.
     private var handled: FirewallSnapshot?
     private var advice: String?
@@ -65,50 +65,50 @@ private struct FirewallPasses {
         self.added = node.addedServiceRanges
         self.ports = node.options.ports
         self.publishedPorts = node.options.watchPublishedPorts()
-        self.keeper = try FirewallReconciler(
+        self.reconciler = try FirewallReconciler(
             cluster: node.options.tableName,
             families: node.options.families,
             logger: self.logger
         )
     }
 
-    mutating func findsFirewall() -> Bool { (try? self.keeper.snapshot().names.isEmpty) == false }
+    mutating func findsFirewall() -> Bool { (try? self.reconciler.snapshot().names.isEmpty) == false }
 
     mutating func run(nodes: [CoreV1.Node]) async {
         do {
-            let survey = try self.keeper.snapshot()
-            if survey != self.handled {
-                self.handled = survey
-                await self.logger.attempt { [self] in try await self.handOverForwarding(survey) }
-                await self.logger.attempt { [self] in try self.keepPolicy(survey) }
-                let advice = HostFirewall(survey, options: self.options).advice
+            let snapshot = try self.reconciler.snapshot()
+            if snapshot != self.handled {
+                self.handled = snapshot
+                await self.logger.attempt { [self] in try await self.handOverForwarding(snapshot) }
+                await self.logger.attempt { [self] in try self.keepPolicy(snapshot) }
+                let advice = HostFirewall(snapshot, options: self.options).advice
                 if let advice, advice != self.advice { self.logger.notice("\(advice)") }
                 self.advice = advice
             }
-            let traffic = survey.isEmpty ? nil : self.traffic(nodes: nodes)
+            let traffic = snapshot.isEmpty ? nil : self.traffic(nodes: nodes)
             // A single node without a network may have taken the address of Docker's bridge, which is no uplink.
             let isChosen = self.options.isMultiNode || self.options.isNodeAddressFixed
-            try await self.keeper.keep(traffic, addresses: isChosen ? self.options.nodeAddresses : [])
+            try await self.reconciler.keep(traffic, addresses: isChosen ? self.options.nodeAddresses : [])
             self.logger.succeeded(to: "open the firewall for the cluster")
         } catch {
             self.logger.failed(to: "open the firewall for the cluster", cause: error, level: .error, logAfter: .zero)
         }
     }
 
-    private func keepPolicy(_ survey: FirewallSnapshot) throws {
+    private func keepPolicy(_ snapshot: FirewallSnapshot) throws {
         let policy = FirewalldPolicy(options: self.options)
-        guard survey.hasFirewalld, try policy.write() else { return }
+        guard snapshot.hasFirewalld, try policy.write() else { return }
         self.logger.notice("added a policy to firewalld's configuration", metadata: [LogKey.path: "\(policy.path)"])
     }
 
     /// Does what Docker would have done, had it been the first to enable forwarding. That is done once, so that an
     /// administrator can undo it as on any other machine.
-    private func handOverForwarding(_ survey: FirewallSnapshot) async throws {
+    private func handOverForwarding(_ snapshot: FirewallSnapshot) async throws {
         let record = KernelSettingsRecord(path: ClusterLayout(self.options).kernelSettings)
-        guard survey.hasDocker(.ipv4), record.hadNoForwarding else { return }
+        guard snapshot.hasDocker(.ipv4), record.hadNoForwarding else { return }
         // Both `ip-forward` and `ip-forward-no-drop` tell Docker to leave the policy alone.
         if Files.line("/etc/docker/daemon.json")?.contains("\"ip-forward") != true,
-            try await survey.closeDockersForwarding()
+            try await snapshot.closeDockersForwarding()
         {
             self.logger.notice("set the policy of FORWARD to DROP, as Docker does when it enables forwarding itself")
         }

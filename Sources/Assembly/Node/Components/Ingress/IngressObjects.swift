@@ -14,11 +14,11 @@ enum IngressObjects {
     static func all(for settings: IngressSettings) -> [DesiredObject] {
         let namespace = PublishedTable.namespace
         let controller = RBACV1.Subject(kind: "User", name: IngressSection.certificate.user)
-        let readers = DesiredObject(name: IngressNames.proxyRole) { keeper in
-            try Self.readers([]).watch(keeper)
-            _ = try keeper.informers?.nodes(chosenBy: settings)
-        } keep: { keeper in
-            try await Self.readers(Self.users(of: settings, keeper)).keep(keeper)
+        let readers = DesiredObject(name: IngressNames.proxyRole) { reconciler in
+            try Self.readers([]).watch(reconciler)
+            _ = try reconciler.informers?.nodes(chosenBy: settings)
+        } keep: { reconciler in
+            try await Self.readers(Self.users(of: settings, reconciler)).keep(reconciler)
         }
         let ingressClass = DesiredObject.unlessPresent(IngressNames.builtInClass) {
             (others: [NetworkingV1.IngressClass]) in
@@ -62,16 +62,18 @@ enum IngressObjects {
     }
 
     /// Returns the users of the nodes that may read the routing table, and that therefore serve it.
-    private static func users(of settings: IngressSettings, _ keeper: ObjectKeeper) async throws -> [RBACV1.Subject] {
+    private static func users(of settings: IngressSettings, _ reconciler: ObjectReconciler) async throws -> [RBACV1
+        .Subject]
+    {
         guard settings.nodes != [.everything] else { return [.nodes] }
         let hasNewLabels =
-            settings.nodes == IngressSection.defaultNodes ? try await Self.trustFormerNodes(keeper) : false
+            settings.nodes == IngressSection.defaultNodes ? try await Self.trustFormerNodes(reconciler) : false
         // The caches would not have those labels yet.
         let nodes =
-            if let informers = keeper.informers, !hasNewLabels {
+            if let informers = reconciler.informers, !hasNewLabels {
                 try informers.nodes(chosenBy: settings).flatMap { $0.list() }
             } else {
-                try await keeper.client.list(CoreV1.Node.self).items.filter(settings.chooses)
+                try await reconciler.client.list(CoreV1.Node.self).items.filter(settings.chooses)
             }
         return Set(nodes.map(\.metadata.name)).sorted().map { RBACV1.Subject(kind: "User", name: "system:node:\($0)") }
     }
@@ -79,14 +81,14 @@ enum IngressObjects {
     /// Trusts the workers with traffic if an earlier release has let them all serve, so that an upgrade takes no
     /// address out of service. It happens once, since the binding is marked afterwards.
     /// - Returns: true if it has done so.
-    private static func trustFormerNodes(_ keeper: ObjectKeeper) async throws -> Bool {
-        let client = keeper.client
+    private static func trustFormerNodes(_ reconciler: ObjectReconciler) async throws -> Bool {
+        let client = reconciler.client
         let key = ObjectKey(namespace: PublishedTable.namespace, name: IngressNames.proxyRole)
         func isFormer(_ binding: RBACV1.RoleBinding) -> Bool {
             binding.subjects.contains(.nodes) && binding.metadata.annotations[Self.choiceAnnotation] == nil
                 && !DesiredObject.isTakenOver(binding)
         }
-        let cache = try keeper.cache(of: RBACV1.RoleBinding.self, key, scope: .namespace)
+        let cache = try reconciler.cache(of: RBACV1.RoleBinding.self, key, scope: .namespace)
         guard cache?.get(key).map(isFormer) != false else { return false }
         do {
             guard isFormer(try await client.get(namespace: key.namespace, name: key.name)) else { return false }

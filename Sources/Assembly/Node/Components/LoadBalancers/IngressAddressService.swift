@@ -25,12 +25,12 @@ struct IngressAddressService {
         }
     }
 
-    private func keep(with keeper: ObjectKeeper) async throws {
+    private func keep(with reconciler: ObjectReconciler) async throws {
         // The start does not wait for this Service.
-        guard let cache = try keeper.cache(of: CoreV1.Service.self, Self.key) else { return }
+        guard let cache = try reconciler.cache(of: CoreV1.Service.self, Self.key) else { return }
         guard let addresses = self.addresses else {
             guard cache.get(Self.key)?.metadata.labels[Self.proxyLabel] == Self.key.name else { return }
-            try await keeper.client.delete(CoreV1.Service.self, namespace: Self.key.namespace, name: Self.key.name)
+            try await reconciler.client.delete(CoreV1.Service.self, namespace: Self.key.namespace, name: Self.key.name)
             return
         }
         func corrected(_ found: CoreV1.Service) -> CoreV1.Service {
@@ -55,6 +55,6 @@ struct IngressAddressService {
             }
             return service
         }
-        try await keeper.keep(corrected(CoreV1.Service()), correct: corrected)
+        try await reconciler.keep(corrected(CoreV1.Service()), correct: corrected)
     }
 }

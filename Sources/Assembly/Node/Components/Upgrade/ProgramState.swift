@@ -8,17 +8,25 @@ package struct ProgramState: Codable, Sendable {
         case awaitingConfirmation
     }
 
+    /// The keys are those that earlier versions send and expect.
+    private enum CodingKeys: String, CodingKey {
+        case digest, version, activity, availableBytes, report
+        case isProvisional = "isOnTrial"
+        case exclusion = "refusal"
+        case blocker = "obstacle"
+    }
+
     /// The SHA-256 of the running program, in hexadecimal.
     package var digest: String
     /// Its output for `--version`.
     package var version: String
     /// True if the node would start with its former program after a reboot.
-    package var isOnTrial = false
+    package var isProvisional = false
     package var activity = Activity.idle
     /// The reason why this node takes no part; nil if it does.
-    package var refusal: String?
+    package var exclusion: String?
     /// The reason why it cannot take part until somebody has seen to it.
-    package var obstacle: String?
+    package var blocker: String?
     /// The free space for programs, in bytes.
     package var availableBytes = UInt64.max
     /// The last lines that the last step has printed.

@@ -28,7 +28,7 @@ extension UpgradeSection: NodeComponent {
         let layout = ClusterLayout(options)
         let directory = UpgradeDirectory(layout)
         guard let process = ProcessLock.holder(path: layout.pidFile),
-            let program = Files.linkTarget("/proc/\(process)/exe"), directory.isOnTrial(program)
+            let program = Files.linkTarget("/proc/\(process)/exe"), directory.isProvisional(program)
         else { return [] }
         let what = "an upgrade is not finished, and a reboot would bring back \(directory.installedPath(of: program))"
         let remedy = "unless it is still running, repeat `martlet upgrade apply --all-nodes` on a control plane"

@@ -58,7 +58,7 @@ final class UpgradeEndpoint: Sendable {
     }
 
     private func carryOut(_ request: HTTPServerRequest, _ words: [String]) async throws {
-        if let refusal = self.refusal ?? self.obstacle { throw BootstrapError(.badOption, refusal) }
+        if let exclusion = self.exclusion ?? self.blocker { throw BootstrapError(.badOption, exclusion) }
         switch (request.head.method, words.first) {
         case ("PUT", "programs") where words.count == 2: try await self.receive(request.body, digest: words[1])
         case ("DELETE", "programs"): try await self.tidy()
@@ -69,7 +69,7 @@ final class UpgradeEndpoint: Sendable {
     }
 
     /// The reason why no other machine may replace this node's program.
-    private var refusal: String? {
+    private var exclusion: String? {
         guard self.options.upgrades.remote else { return "it has --remote-upgrades false" }
         let installed = self.installed
         guard !UpgradeDirectory.isPackaged(installed) else { return "the package manager is in charge of \(installed)" }
@@ -83,7 +83,7 @@ final class UpgradeEndpoint: Sendable {
     }
 
     /// The reason why the node cannot take part yet.
-    private var obstacle: String? {
+    private var blocker: String? {
         let wasReplaced = self.directory.installedPath(of: self.running).hasSuffix(Self.replacedSuffix)
         return wasReplaced ? "its program was replaced since it started, so it needs a restart" : nil
     }
@@ -98,11 +98,11 @@ final class UpgradeEndpoint: Sendable {
 
     private func state() throws -> ProgramState {
         var state = ProgramState(digest: try self.digest(), version: ProgramVersion.text)
-        state.refusal = self.refusal
-        state.obstacle =
-            self.obstacle ?? UpgradeDirectory.obstacle(toInstallingAt: self.installed)
+        state.exclusion = self.exclusion
+        state.blocker =
+            self.blocker ?? UpgradeDirectory.blocker(toInstallingAt: self.installed)
             ?? OperationJournal(dataDirectory: self.options.dataDirectory).upgradeBlocker?.message
-        state.isOnTrial = self.directory.isOnTrial(self.running)
+        state.isProvisional = self.directory.isProvisional(self.running)
         state.availableBytes = UInt64(
             clamping: try LinuxSystemCalls().usage(ofFileSystemAt: self.options.dataDirectory).availableBytes
         )

@@ -22,7 +22,7 @@ package enum KeptVolumeRules {
     /// - Throws: the client's error, or a `BootstrapError` if the API does not answer in time.
     package static func isStillDeleted(_ id: String, asking client: KubernetesClient) async throws -> Bool {
         let silence = "the API server does not say whether \(id) is still deleted"
-        return try await withTimeLimit(Self.questionTimeout, complaint: silence) {
+        return try await withTimeLimit(Self.questionTimeout, message: silence) {
             do {
                 return VolumeBinding.mayErase(try await client.get(CoreV1.PersistentVolume.self, name: id).localBinding)
             } catch let error as StatusError where error.isNotFound || error.isForbidden {

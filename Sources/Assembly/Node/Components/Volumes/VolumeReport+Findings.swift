@@ -121,7 +121,7 @@ extension VolumeReport {
             return Finding(.volumeWaiting, waiting, cause: cause, steps: self.steps(toHearFrom: nodes, about: state))
         case .forked(let other):
             let erasure = self.erasure(of: other)
-            let choice = "compare their data; `\(self.revival(of: other).command ?? "")` takes the other one"
+            let choice = "compare their data; `\(self.recovery(of: other).command ?? "")` takes the other one"
             let remedy = "\(choice), and if you do not need it, `\(erasure.command ?? "")` erases it"
             let what = "the volume of the claim \(claim) has two copies that may each have newer data"
             return Finding(.volumeOutdated, what, cause: "they are \(self.list(state))", remedy: remedy)
@@ -139,28 +139,28 @@ extension VolumeReport {
     }
 
     private func steps(toHearFrom nodes: [String], about state: LocalVolumeState) -> [RemedyStep] {
-        let revival = state.candidates.prefix(1).map { self.revival(of: $0).only(if: .machineLost) }
-        return nodes.map { RemedyStep(action: .restoreMachine, node: $0) } + revival
+        let recovery = state.candidates.prefix(1).map { self.recovery(of: $0).only(if: .machineLost) }
+        return nodes.map { RemedyStep(action: .restoreMachine, node: $0) } + recovery
     }
 
     private func steps(toChooseFor state: LocalVolumeState) -> [RemedyStep] {
         let best = state.candidates.first
-        if let best, state.isNewest(best) { return [self.revival(of: best)] }
+        if let best, state.isNewest(best) { return [self.recovery(of: best)] }
         if let other = state.foreignCopies.first(where: { $0.copy.hasData && $0.copy.generation == state.newest }) {
             guard other.copy.owner.claim == state.binding.owner?.claim else {
                 let text = "\(other.name) is the newest, and was last given to the claim \(other.copy.owner.claim)"
                 return [.manual("\(text); to revive it for that, first delete this claim and its PersistentVolume")]
             }
             let doubt = "\(other.name) was last given to another namespace of that name"
-            return [.manual("\(doubt); if it has this claim's data, run `\(self.revival(of: other).command ?? "")`")]
+            return [.manual("\(doubt); if it has this claim's data, run `\(self.recovery(of: other).command ?? "")`")]
         }
         // Nothing but the record is known to be wrong with such a copy.
         if let live = state.live, live.generation == VolumeCopy.unknownGeneration {
-            return [self.revival(of: PlacedCopy(live, on: state.binding.node))]
+            return [self.recovery(of: PlacedCopy(live, on: state.binding.node))]
         }
         let departures = state.copies.filter { $0.copy.nextGeneration == state.newest }
         let node = departures.compactMap(\.copy.destination).first ?? state.binding.node
-        let last = best.map(self.revival(of:)) ?? .restoreOfVolumes(on: node, seenFrom: self.options)
+        let last = best.map(self.recovery(of:)) ?? .restoreOfVolumes(on: node, seenFrom: self.options)
         return [.restoreVolumeDisk(of: node, seenFrom: self.options), last.only(if: .dataLost)]
     }
 
@@ -212,13 +212,13 @@ extension VolumeReport {
 
     private func finding(forAwaited placed: PlacedCopy) -> Finding {
         let risk = placed.copy.place == .kept ? ", which are still erased after the history's retention" : ""
-        var revival = self.revival(of: placed)
-        revival.text = "`kubectl describe pvc` says what it waits for; `\(revival.command ?? "")` binds it at once"
+        var recovery = self.recovery(of: placed)
+        recovery.text = "`kubectl describe pvc` says what it waits for; `\(recovery.command ?? "")` binds it at once"
         return Finding(
             .volumeWaiting,
             "the claim \(placed.copy.owner.claim) is not bound to its data\(risk)",
             cause: "they are \(self.describe(placed))",
-            steps: [revival]
+            steps: [recovery]
         )
     }
 
@@ -231,17 +231,22 @@ extension VolumeReport {
             placed.copy.place == .restored
             ? "they come from a backup, and their PersistentVolume is gone"
             : "they were made after the backup that was restored, or their PersistentVolume was deleted"
-        var revival = self.revival(of: placed)
+        var recovery = self.recovery(of: placed)
         guard !self.volumes.values.contains(where: { $0.claim == placed.copy.owner.claim }) else {
             let remedy =
                 "to give the claim these data instead, scale its workload to zero, save what you need from it, "
-                + "delete it, and run `\(revival.command ?? "")`; if you do not need them, `\(erasure.command ?? "")`"
+                + "delete it, and run `\(recovery.command ?? "")`; if you do not need them, `\(erasure.command ?? "")`"
             let loss = "The claim now has another volume, which lacks them"
             return Finding(.volumeStray, what, cause: "\(cause). \(loss)", remedy: remedy)
         }
-        revival.text =
-            "`\(revival.command ?? "")` brings them back; if you do not need them, `\(erasure.command ?? "")`"
-        return Finding(.volumeStray, what, cause: cause, steps: [claim.isEmpty ? .manual(revival.text ?? "") : revival])
+        recovery.text =
+            "`\(recovery.command ?? "")` brings them back; if you do not need them, `\(erasure.command ?? "")`"
+        return Finding(
+            .volumeStray,
+            what,
+            cause: cause,
+            steps: [claim.isEmpty ? .manual(recovery.text ?? "") : recovery]
+        )
     }
 }
 

@@ -106,7 +106,7 @@ package struct VolumeReport: Sendable {
     }
 
     /// Returns the command that gives a copy's data to its claim.
-    package func revival(of placed: PlacedCopy) -> RemedyStep {
+    package func recovery(of placed: PlacedCopy) -> RemedyStep {
         let claim = self.claim(of: placed).nonEmpty ?? "NAMESPACE/NAME"
         return .martlet("volume revive \(claim) --copy \(placed.name)", in: self.commandDirectory)
     }

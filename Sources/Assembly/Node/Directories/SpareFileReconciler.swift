@@ -6,7 +6,7 @@ internal import Supervision
 
 /// Writes the spare copies of a running node's keys and settings again if they are lost or damaged. The loss would
 /// otherwise go unnoticed until the copy is needed.
-struct SpareFileKeeper {
+struct SpareFileReconciler {
     /// Each copy, with the text that it had when it was last sound.
     private var copies: [(file: CheckedFile, text: String?)]
     private let logger: Logger

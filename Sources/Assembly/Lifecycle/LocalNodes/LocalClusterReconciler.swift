@@ -18,7 +18,7 @@ internal import Supervision
 ///
 /// It holds the cluster's `ProcessLock`, as a node's supervisor does, and so ends with `martlet stop` and `reset`. It
 /// follows the settings in the data directory's marker, so that new nodes and ports need no restart.
-package struct LocalClusterKeeper {
+package struct LocalClusterReconciler {
     /// The components in its log.
     static let components = ["firewall", "published-ports"]
     private static let startTimeout = Duration.seconds(120)
@@ -56,8 +56,8 @@ package struct LocalClusterKeeper {
             try await BackgroundProcess(layout: layout, console: console, program: program, timeout: Self.startTimeout)
                 .start(["node", "keep", "--data-dir", cluster.options.dataDirectory])
         }
-        let complaint = "the host's process does not follow the settings: `martlet logs published-ports` may say why"
-        try await withTimeLimit(Self.startTimeout, complaint: complaint) {
+        let message = "the host's process does not follow the settings: `martlet logs published-ports` may say why"
+        try await withTimeLimit(Self.startTimeout, message: message) {
             while PublicationRecord.read(layout)?.flags != cluster.shapeSettings.flags {
                 try await SystemWallClock().sleep(for: .milliseconds(20))
             }
@@ -73,14 +73,14 @@ package struct LocalClusterKeeper {
         try await lock.holding {
             try await ComponentRun.untilSignalled {
                 try await withThrowingDiscardingTaskGroup { relays in
-                    var keeper = try LocalClusterKeeper(cluster, logger: logger)
+                    var reconciler = try LocalClusterReconciler(cluster, logger: logger)
                     // The nodes cannot do without NAT, so their start fails if there is none.
-                    try await keeper.keepNAT()
-                    await keeper.pass(&relays)
+                    try await reconciler.keepNAT()
+                    await reconciler.pass(&relays)
                     ReadyReport.send(to: report)
                     while true {
                         try await SystemWallClock().sleep(for: NodeContext.followInterval)
-                        await keeper.pass(&relays)
+                        await reconciler.pass(&relays)
                         await logger.attempt { try rotation.rotateIfLarge() }
                     }
                 }

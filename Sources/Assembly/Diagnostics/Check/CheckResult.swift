@@ -1,7 +1,7 @@
 internal import Reporting
 
 /// The result of one thing that `martlet check` or `martlet status` has tried.
-struct Trial: Codable, Sendable {
+struct CheckResult: Codable, Sendable {
     /// The outcome. Only `failed` needs attention.
     enum Outcome: String, Codable, Sendable {
         case passed, skipped, failed
@@ -17,7 +17,7 @@ struct Trial: Codable, Sendable {
 
     var name: String
     var outcome: Outcome
-    /// The subject of a trial that passed, or the reason why one was skipped.
+    /// The subject of a check that passed, or the reason why one was skipped.
     var detail = ""
     var findings: [Finding] = []
 

@@ -5,7 +5,7 @@ internal import KubernetesAPI
 ///
 /// Their pods name an image that does not exist and is never pulled. The kubelet then mounts their volumes and gives
 /// them a network, but starts no container: they need no registry, and nothing on the nodes.
-enum TrialObjects {
+enum CanaryObjects {
     /// The label of the namespaces, and the beginning of their names and of those of static pods.
     static let mark = "martlet-check"
     /// The age at which the objects of a check that was killed stop running, and are deleted by the next check.
@@ -52,7 +52,7 @@ enum TrialObjects {
             $0.metadata.name = pod
             $0.spec.selector = [Self.mark: pod]
             $0.spec.publishNotReadyAddresses = true
-            $0.spec.ports = [CoreV1.ServicePort { $0.port = Int32(NetworkTrials.port) }]
+            $0.spec.ports = [CoreV1.ServicePort { $0.port = Int32(NetworkChecks.port) }]
         }
     }
 

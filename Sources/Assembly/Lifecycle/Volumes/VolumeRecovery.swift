@@ -11,7 +11,7 @@ internal import VolumeCopies
 
 /// Gives a claim the data of a copy that a person has chosen (`martlet volume revive`). It writes that wish into the
 /// PersistentVolume, and waits for the volumes' reconciler. It needs no history, and erases nothing.
-package struct VolumeRevival {
+package struct VolumeRecovery {
     /// The copy to revive, with all that is known of its volume.
     private struct Plan {
         let report: VolumeReport
@@ -81,7 +81,7 @@ package struct VolumeRevival {
         guard namespace?.metadata.deletionTimestamp == nil else {
             throw Self.error("the namespace \(key.namespace) is being deleted: run this again once it is gone")
         }
-        try self.check(volume, state, reviving: chosen, for: key, present: claim)
+        try self.check(volume, state, recovering: chosen, for: key, present: claim)
         return Plan(report: report, chosen: chosen, state: state, volume: volume, tenant: namespace?.firstUID)
     }
 
@@ -105,7 +105,7 @@ package struct VolumeRevival {
     private func check(
         _ volume: CoreV1.PersistentVolume,
         _ state: LocalVolumeState,
-        reviving chosen: PlacedCopy,
+        recovering chosen: PlacedCopy,
         for key: ObjectKey,
         present claim: CoreV1.PersistentVolumeClaim?
     ) throws {
@@ -151,7 +151,7 @@ package struct VolumeRevival {
         for node in report.inventory.silentNodes {
             self.console.line("Warning: \(node) does not answer, and may have a newer copy.")
         }
-        try self.confirmation.ask(self.console, refusal: "nothing was changed")
+        try self.confirmation.ask(self.console, ifDeclined: "nothing was changed")
     }
 
     /// Returns the PersistentVolume for a copy that has none. Only a kept one is known to have had `Delete`.

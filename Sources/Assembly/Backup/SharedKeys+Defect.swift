@@ -6,7 +6,7 @@ internal import NodeState
 extension SharedKeys {
     /// Returns the reason why a control plane could not start with these keys; nil if it could. A running one has read
     /// its keys already, and so may not have noticed that a file is damaged.
-    func fault() async -> String? {
+    func defect() async -> String? {
         for name in ClusterAuthority.allCases.map(\.rawValue) {
             let certificate = self.files["\(name).crt"] ?? ""
             let key = self.files["\(name).key"] ?? ""

@@ -11,7 +11,7 @@ internal import Runtime
 /// A file that is being written may be valid YAML that lacks its end. The directory is therefore read only when it
 /// looks the same twice in a row, and objects are pruned only when it has stayed the same for longer. A writer may
 /// also stall for good, so an object that may hold data is pruned only together with its whole file.
-package struct ManifestKeeper {
+package struct ManifestReconciler {
     private static let lookInterval = Duration.seconds(5)
     /// The number of looks between two passes over unchanged files. Pruning begins with the second pass.
     static let looksPerPass = 3

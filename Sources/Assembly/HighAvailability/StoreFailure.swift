@@ -6,7 +6,7 @@ package import Reporting
 internal import Store
 
 /// A reason why a control plane cannot go on with the store that it has.
-package enum StoreFault: Error, Codable, Hashable {
+package enum StoreFailure: Error, Codable, Hashable {
     /// The directory is empty, although it has held a store.
     case missing
     /// Files are damaged or incomplete, as the text says. A forced start can save a part of a salvageable store.
@@ -18,11 +18,11 @@ package enum StoreFault: Error, Codable, Hashable {
     /// A restore or a recovery has made a newer store of this cluster, on the named control plane if that is known.
     case superseded(by: String?)
 
-    /// Returns nil for an error that is no such fault, such as a full disk.
+    /// Returns nil for an error that is no such failure, such as a full disk.
     /// - Parameter wasForced: true if a start with `--force-new-cluster` has met it, so that another would not help.
     package init?(_ error: any Error, wasForced: Bool) {
         switch error {
-        case let fault as StoreFault: self = fault
+        case let failure as StoreFailure: self = failure
         case let error as StoreError where error.isOfRemovedMember: self = .removed
         case let error as StoreError where error.isOfDamagedStore:
             self = .damaged(error.message, isSalvageable: error.intactRevision != nil && !wasForced)
@@ -32,18 +32,18 @@ package enum StoreFault: Error, Codable, Hashable {
 
     /// Returns the finding, with the remedy that fits the state of the other members now.
     package func finding(_ options: ClusterOptions, logger: Logger) async -> Finding {
-        async let others = StoreMembership.surveyOthers(of: options, logger: logger)
+        async let others = StoreMembership.askOthers(of: options, logger: logger)
         let layout = ClusterLayout(options)
         var remedies = Remedies(options, backup: await options.lastBackup())
         // After an interrupted join, this machine knows no members.
         if layout.otherMembers.lines.isEmpty, let keys = try? SharedKeys(directory: layout.pki) {
-            remedies.isClusterServed = await options.isEndpointServed(trusting: keys.authorityPEM, logger: logger)
+            remedies.isClusterServed = await options.isEndpointServed(trusting: keys.caPEM, logger: logger)
         }
         return self.finding(at: layout.store, others: await others, remedies)
     }
 
     /// Returns the finding. It does no I/O.
-    func finding(at path: String, others: [SurveyedMember], _ remedies: Remedies) -> Finding {
+    func finding(at path: String, others: [MemberReport], _ remedies: Remedies) -> Finding {
         switch self {
         case .missing:
             let anew = remedies.replaceStore(others: others).map { $0.only(if: $0.condition ?? .dataLost) }
@@ -81,7 +81,7 @@ package enum StoreFault: Error, Codable, Hashable {
     }
 }
 
-extension StoreFault: CustomStringConvertible {
+extension StoreFailure: CustomStringConvertible {
     package var description: String {
         switch self {
         case .missing: "it is missing"

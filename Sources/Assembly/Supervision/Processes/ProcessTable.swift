@@ -3,10 +3,10 @@ internal import Linux
 
 /// The facts that the processes of a node tell each other, in shared memory. Each fact has one writer. All else goes
 /// through the API server.
-package final class ProcessBoard: Sendable {
+package final class ProcessTable: Sendable {
     /// The facts that one process writes about itself.
     package struct Page: Sendable {
-        private static let obstacleLengthMax = 500
+        private static let blockerLengthMax = 500
 
         /// A value that changes for as long as the process runs its tasks: see `Watchdog`.
         package let heartbeat: SharedTexts
@@ -46,8 +46,8 @@ package final class ProcessBoard: Sendable {
         package var loops: [LoopHealth] {
             var fields = self.loopFields.read()[...]
             var loops: [LoopHealth] = []
-            while let name = fields.popFirst(), let since = fields.popFirst(), let obstacle = fields.popFirst() {
-                loops.append(LoopHealth(name: name, stuckSince: Int64(since), blocker: obstacle.nonEmpty))
+            while let name = fields.popFirst(), let since = fields.popFirst(), let blocker = fields.popFirst() {
+                loops.append(LoopHealth(name: name, stuckSince: Int64(since), blocker: blocker.nonEmpty))
             }
             return loops
         }
@@ -59,8 +59,8 @@ package final class ProcessBoard: Sendable {
         package func publish(loops: [LoopHealth]) {
             self.loopFields.write(
                 loops.flatMap { loop -> [String] in
-                    let obstacle = (loop.blocker ?? "").prefix(Self.obstacleLengthMax)
-                    return [loop.name, loop.stuckSince.map { "\($0)" } ?? "", String(obstacle)]
+                    let blocker = (loop.blocker ?? "").prefix(Self.blockerLengthMax)
+                    return [loop.name, loop.stuckSince.map { "\($0)" } ?? "", String(blocker)]
                 }
             )
         }
@@ -84,7 +84,7 @@ package final class ProcessBoard: Sendable {
     private let controllers: Page
     private let node: Page
 
-    /// A board for this process and those that it forks afterwards.
+    /// A table for this process and those that it forks afterwards.
     package init() throws {
         self.supervisor = try Page()
         self.crashes = try SharedTexts()
@@ -143,7 +143,7 @@ package final class ProcessBoard: Sendable {
     }
 
     /// Returns once `condition` holds. It is tested often at first, and ten times a second after a while.
-    package func wait(on clock: any WallClock, until condition: (ProcessBoard) -> Bool) async throws {
+    package func wait(on clock: any WallClock, until condition: (ProcessTable) -> Bool) async throws {
         let start = clock.steady()
         while !condition(self) {
             try await clock.sleep(for: min(.milliseconds(2) + (clock.steady() - start) / 100, .milliseconds(100)))

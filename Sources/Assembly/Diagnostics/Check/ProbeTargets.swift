@@ -6,14 +6,14 @@ internal import NodeConfiguration
 
 /// The machines beyond this one that answer the host: its default gateways and its name servers. Pods are expected to
 /// reach these and nothing else, so that a machine without the internet passes, and no third party is contacted.
-struct Surroundings: Sendable {
+struct ProbeTargets: Sendable {
     private static let timeout = Duration.milliseconds(1200)
 
     /// The probes that the host got answers to.
     private(set) var answered: [NetworkProbe] = []
-    private(set) var nameServers = Trial("name server", skipped: "the machine has none")
+    private(set) var nameServers = CheckResult("name server", skipped: "the machine has none")
 
-    /// Surroundings in which nothing was asked.
+    /// Targets of which none was asked.
     init() {}
 
     init(_ causes: NetworkCauses) async {
@@ -39,14 +39,17 @@ struct Surroundings: Sendable {
         self.answered = answers.joined().filter { $0.address.specialRange == nil && !own.contains("\($0.address)") }
         guard let failure = failures[0].first else { return }
         if let server = answers[0].first {
-            self.nameServers = Trial("name server", "\(server.address)", finding: nil)
+            self.nameServers = CheckResult("name server", "\(server.address)", finding: nil)
         } else if answers[1].isEmpty {
-            self.nameServers = Trial("name server", skipped: "\(servers[0]) is silent, but no gateway answers either")
+            self.nameServers = CheckResult(
+                "name server",
+                skipped: "\(servers[0]) is silent, but no gateway answers either"
+            )
         } else {
             // A server that has to ask the root servers first may need longer.
             let again = await groups[0].mapAtOnce { await $0.prolonged.failure(from: nil, timeout: .zero) }
             let finding = causes.nameServers(servers, in: path, failure: failure ?? "")
-            self.nameServers = Trial("name server", "slow", finding: again.contains { $0 == nil } ? nil : finding)
+            self.nameServers = CheckResult("name server", "slow", finding: again.contains { $0 == nil } ? nil : finding)
         }
     }
 

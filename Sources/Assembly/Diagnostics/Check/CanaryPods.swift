@@ -11,11 +11,11 @@ internal import NodeState
 internal import Reporting
 internal import Supervision
 
-/// Makes the pods of `martlet check`, runs the trials between them, and removes them again, also if it is cancelled.
+/// Makes the pods of `martlet check`, runs the checks between them, and removes them again, also if it is cancelled.
 ///
 /// A control plane makes them in a new namespace, where no NetworkPolicy or quota applies. A worker may not create
 /// pods, so it uses static ones, and tries neither other nodes nor a volume.
-struct TrialPods: Sendable {
+struct CanaryPods: Sendable {
     private static let startTime = Duration.seconds(40)
     /// The number of other nodes that get a pod. In a larger cluster they are drawn by lot.
     static let nodesMax = 32
@@ -25,7 +25,7 @@ struct TrialPods: Sendable {
     let causes: NetworkCauses
     /// The nodes that get no pod.
     private let excluded: [String]
-    private let name = "\(TrialObjects.mark)-\(String(UInt32.random(in: 1 << 28...UInt32.max), radix: 16))"
+    private let name = "\(CanaryObjects.mark)-\(String(UInt32.random(in: 1 << 28...UInt32.max), radix: 16))"
 
     private var options: ClusterOptions { self.node.options }
 
@@ -35,44 +35,44 @@ struct TrialPods: Sendable {
         self.excluded = excluded
     }
 
-    /// - Parameter surroundings: the host's answers, which are awaited only when they are needed.
-    func run(surroundings: @escaping @Sendable () async -> Surroundings) async -> [Trial] {
+    /// - Parameter targets: the host's answers, which are awaited only when they are needed.
+    func run(targets: @escaping @Sendable () async -> ProbeTargets) async -> [CheckResult] {
         do {
-            if self.options.isWorker { return try await self.withStaticPods(surroundings) }
+            if self.options.isWorker { return try await self.withStaticPods(targets) }
             let client = try KubernetesClient(self.node.clientConfiguration(), logger: self.node.logger)
-            var trials: [Trial]
+            var checks: [CheckResult]
             do {
-                trials = try await withTimeLimit(Self.startTime * 3) {
-                    try await self.withObjects(client, surroundings)
+                checks = try await withTimeLimit(Self.startTime * 3) {
+                    try await self.withObjects(client, targets)
                 }
             } catch {
-                trials = [Self.failure(error)]
+                checks = [Self.failure(error)]
             }
             // A task of its own is not cancelled with this one.
             if let finding = await Task(operation: { await self.removeObjects(client) }).value {
-                trials.append(Trial("cleanup", finding: finding))
+                checks.append(CheckResult("cleanup", finding: finding))
             }
             await client.shutdown()
-            return trials
+            return checks
         } catch {
             return [Self.failure(error)]
         }
     }
 
-    private static func failure(_ error: any Error) -> Trial {
-        let remedy = "mend what `martlet status` names; an admission policy must allow namespaces of martlet.io/check"
-        return Trial(
+    private static func failure(_ error: any Error) -> CheckResult {
+        let remedy = "fix what `martlet status` names; an admission policy must allow namespaces of martlet.io/check"
+        return CheckResult(
             "pods",
-            finding: Finding(.trialFailed, "the check's pods did not start", cause: "\(error)", remedy: remedy)
+            finding: Finding(.checkFailed, "the check's pods did not start", cause: "\(error)", remedy: remedy)
         )
     }
 
-    private func withStaticPods(_ surroundings: @escaping @Sendable () async -> Surroundings) async throws -> [Trial] {
+    private func withStaticPods(_ targets: @escaping @Sendable () async -> ProbeTargets) async throws -> [CheckResult] {
         let directory =
             self.options.staticPodDirectory
         try Files.makeDirectories(directory)
-        let limit = Self.clock.now().secondsSinceEpoch - TrialObjects.lifeSeconds
-        for file in try Files.names(in: directory) where file.hasPrefix(TrialObjects.mark + "-") {
+        let limit = Self.clock.now().secondsSinceEpoch - CanaryObjects.lifeSeconds
+        for file in try Files.names(in: directory) where file.hasPrefix(CanaryObjects.mark + "-") {
             if try FileStatus("\(directory)/\(file)").modifiedSeconds < limit {
                 try Files.remove("\(directory)/\(file)")
             }
@@ -87,33 +87,33 @@ struct TrialPods: Sendable {
             return "\(pod.metadata.name)-\(self.options.nodeName)"
         }
         // This namespace always exists, and hardly ever has a NetworkPolicy.
-        for name in names { _ = try create(TrialObjects.pod(name, in: "kube-public", on: self.options.nodeName)) }
-        let container = await ContainerTrial(node: self.node, name: self.name).run(in: "kube-public", create: create)
+        for name in names { _ = try create(CanaryObjects.pod(name, in: "kube-public", on: self.options.nodeName)) }
+        let container = await ContainerCheck(node: self.node, name: self.name).run(in: "kube-public", create: create)
         var pods: [PodNamespace] = []
         for name in names {
             pods.append(try await self.network(of: "\(name)-\(self.options.nodeName)", in: "kube-public"))
         }
         let service = (IPAddress(self.options.apiServiceAddress), 443)
-        let trials = try await self.trials(from: pods[0], to: pods[1], service: service, remotes: nil, surroundings)
-        return [container] + trials + [
-            Trial("other nodes, volume", skipped: "`martlet check` on a control plane tries these")
+        let checks = try await self.checks(from: pods[0], to: pods[1], service: service, remotes: nil, targets)
+        return [container] + checks + [
+            CheckResult("other nodes, volume", skipped: "`martlet check` on a control plane tries these")
         ]
     }
 
-    private func withObjects(_ client: KubernetesClient, _ surroundings: @escaping @Sendable () async -> Surroundings)
-        async throws -> [Trial]
+    private func withObjects(_ client: KubernetesClient, _ targets: @escaping @Sendable () async -> ProbeTargets)
+        async throws -> [CheckResult]
     {
         let own = self.options.nodeName
-        try await client.create(TrialObjects.namespace(self.name))
+        try await client.create(CanaryObjects.namespace(self.name))
         // Pods are refused until this exists.
         try await client.createIfMissing(CoreV1.ServiceAccount(metadata: .init(name: "default", namespace: self.name)))
-        let service = try await client.create(TrialObjects.service(of: "server", in: self.name))
-        for name in ["server", "client"] { try await client.create(TrialObjects.pod(name, in: self.name, on: own)) }
+        let service = try await client.create(CanaryObjects.service(of: "server", in: self.name))
+        for name in ["server", "client"] { try await client.create(CanaryObjects.pod(name, in: self.name, on: own)) }
         let others = try await client.list(CoreV1.Node.self).items.filter {
             !([own] + self.excluded).contains($0.metadata.name) && $0.readyCondition?.status == .true
         }
         async let volume = self.volume(client)
-        async let container = ContainerTrial(node: self.node, name: self.name).run(in: self.name) {
+        async let container = ContainerCheck(node: self.node, name: self.name).run(in: self.name) {
             try await client.create($0).metadata.name
         }
         async let started = others.shuffled().prefix(Self.nodesMax).sorted { $0.metadata.name < $1.metadata.name }
@@ -125,36 +125,36 @@ struct TrialPods: Sendable {
         }
         let remotes = await started
         let unstarted = remotes.compactMap(\.finding)
-        let trials = try await self.trials(
+        let checks = try await self.checks(
             from: pods[0],
             to: pods[1],
-            service: (IPAddress(service.spec.clusterIP), NetworkTrials.port),
+            service: (IPAddress(service.spec.clusterIP), NetworkChecks.port),
             remotes: remotes.compactMap(\.remote),
-            surroundings
+            targets
         )
-        let failures = unstarted.isEmpty ? [] : [Trial("pods", findings: unstarted)]
-        return await failures + [container] + trials + [volume]
+        let failures = unstarted.isEmpty ? [] : [CheckResult("pods", findings: unstarted)]
+        return await failures + [container] + checks + [volume]
     }
 
-    private func trials(
+    private func checks(
         from pod: PodNamespace,
         to server: PodNamespace,
         service: (address: IPAddress?, port: Int),
-        remotes: [NetworkTrials.Remote]?,
-        _ surroundings: @escaping @Sendable () async -> Surroundings
-    ) async throws -> [Trial] {
+        remotes: [NetworkChecks.Remote]?,
+        _ targets: @escaping @Sendable () async -> ProbeTargets
+    ) async throws -> [CheckResult] {
         let listeners = try await NetworkProbe.onThread(in: server) {
-            try server.addresses.map { try ProbeSocket(listeningAt: $0, port: NetworkTrials.port) }
+            try server.addresses.map { try ProbeSocket(listeningAt: $0, port: NetworkChecks.port) }
         }
         defer { withExtendedLifetime(listeners) {} }
-        let network = NetworkTrials(pod: pod, causes: self.causes)
+        let network = NetworkChecks(pod: pod, causes: self.causes)
         async let local = network.local(server.addresses, service: service.address, servicePort: service.port)
         async let dns = network.dns()
-        async let egress = network.egress(await surroundings())
-        var across: [Trial] = []
+        async let egress = network.egress(await targets())
+        var across: [CheckResult] = []
         if let remotes { across = [await network.across(remotes)] }
         var places = (remotes ?? []).flatMap { remote in remote.addresses.map { (name: remote.node, address: $0) } }
-        for probe in await surroundings().answered {
+        for probe in await targets().answered {
             if case .echo = probe.kind { places.append(("the gateway \(probe.address)", probe.address)) }
         }
         let mtu = await network.mtu(to: places + server.addresses.map { ("a pod on this node", $0) })
@@ -162,11 +162,11 @@ struct TrialPods: Sendable {
     }
 
     private func remote(_ index: Int, on node: CoreV1.Node, _ client: KubernetesClient) async -> (
-        remote: NetworkTrials.Remote?, finding: Finding?
+        remote: NetworkChecks.Remote?, finding: Finding?
     ) {
         let name = node.metadata.name
         do {
-            try await client.create(TrialObjects.pod("peer-\(index)", in: self.name, on: name))
+            try await client.create(CanaryObjects.pod("peer-\(index)", in: self.name, on: name))
             let addresses = try await self.started("peer-\(index)", client).status.podIPs.compactMap {
                 IPAddress($0.ip)
             }
@@ -176,7 +176,7 @@ struct TrialPods: Sendable {
             return (
                 nil,
                 Finding(
-                    .trialFailed,
+                    .checkFailed,
                     "no pod starts on \(name)",
                     cause: "\(error)",
                     remedy: "run `martlet check` on \(name)"
@@ -186,17 +186,20 @@ struct TrialPods: Sendable {
     }
 
     /// Claims a local volume, and writes and reads a file where the kubelet has mounted it for the pod.
-    private func volume(_ client: KubernetesClient) async -> Trial {
+    private func volume(_ client: KubernetesClient) async -> CheckResult {
         do {
             let classes = try await client.list(StorageV1.StorageClass.self).items
             let local = classes.first { $0.provisioner == LocalCSIDriver.name && $0.reclaimPolicy == .delete }
             guard self.options.volumes.local, let className = local?.metadata.name else {
-                return Trial("volume", skipped: "no StorageClass has local volumes that are deleted with their claims")
+                return CheckResult(
+                    "volume",
+                    skipped: "no StorageClass has local volumes that are deleted with their claims"
+                )
             }
-            let objects = TrialObjects.volume(in: self.name, on: self.options.nodeName, className: className)
+            let objects = CanaryObjects.volume(in: self.name, on: self.options.nodeName, className: className)
             try await client.create(objects.claim)
             try await client.create(objects.pod)
-            let uid = try await self.started(TrialObjects.volumeName, client).metadata.uid
+            let uid = try await self.started(CanaryObjects.volumeName, client).metadata.uid
             let mounts = "\(self.options.kubeletDirectory)/pods/\(uid)/volumes/kubernetes.io~csi"
             let path = "\(mounts)/\(try Files.names(in: mounts).first ?? "")/mount/check"
             let bytes = Array(uid.utf8)
@@ -204,17 +207,17 @@ struct TrialPods: Sendable {
                 try Files.replace(path, with: bytes)
                 guard try Files.read(path) == bytes else { throw BootstrapError(.file, "\(path) has lost its content") }
             }
-            return Trial("volume", "StorageClass \(className)", finding: nil)
+            return CheckResult("volume", "StorageClass \(className)", finding: nil)
         } catch {
             let remedy = "see `df \(self.node.layout.volumes)` and `martlet logs local-volumes`"
-            return Trial(
+            return CheckResult(
                 "volume",
-                finding: Finding(.trialFailed, "a pod cannot use a new volume", cause: "\(error)", remedy: remedy)
+                finding: Finding(.checkFailed, "a pod cannot use a new volume", cause: "\(error)", remedy: remedy)
             )
         }
     }
 
-    /// Waits until a pod has its addresses. Throws the kubelet's complaint if it keeps failing to make the sandbox.
+    /// Waits until a pod has its addresses. Throws the kubelet's error if it keeps failing to make the sandbox.
     private func started(_ name: String, _ client: KubernetesClient) async throws -> CoreV1.Pod {
         let start = Self.clock.steady()
         while true {
@@ -245,20 +248,20 @@ struct TrialPods: Sendable {
     private func removeObjects(_ client: KubernetesClient) async -> Finding? {
         do {
             try await withTimeLimit(.seconds(10)) {
-                let limit = Self.clock.now().secondsSinceEpoch - TrialObjects.lifeSeconds
+                let limit = Self.clock.now().secondsSinceEpoch - CanaryObjects.lifeSeconds
                 let selection = ListOptions(labelSelector: "martlet.io/check=true")
                 for namespace in try await client.list(CoreV1.Namespace.self, selection).items {
                     let name = namespace.metadata.name
                     let isOld =
                         namespace.metadata.creationTimestamp.seconds < limit && namespace.status.phase == .active
-                    guard name == self.name || isOld && name.hasPrefix(TrialObjects.mark + "-") else { continue }
+                    guard name == self.name || isOld && name.hasPrefix(CanaryObjects.mark + "-") else { continue }
                     try await client.delete(CoreV1.Namespace.self, name: name)
                 }
             }
             return nil
         } catch {
             let steps = [RemedyStep.run("kubectl delete namespace \(self.name)")]
-            return Finding(.trialFailed, "the check's namespace was not deleted", cause: "\(error)", steps: steps)
+            return Finding(.checkFailed, "the check's namespace was not deleted", cause: "\(error)", steps: steps)
         }
     }
 }

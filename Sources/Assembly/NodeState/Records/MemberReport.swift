@@ -1,5 +1,5 @@
 /// A member of the store, as it answers.
-package struct SurveyedMember: Codable, Sendable {
+package struct MemberReport: Codable, Sendable {
     package var name: String
     package var sizeBytes: Int64?
     package var isLeader = false

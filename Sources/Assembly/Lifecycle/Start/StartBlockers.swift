@@ -10,7 +10,7 @@ package import Reporting
 
 /// The reasons why a node's own files keep it from starting, for `martlet status` and `martlet check`. It changes
 /// nothing: those that only a start can find are taken from the record of the last one.
-package struct StartObstacles: Sendable {
+package struct StartBlockers: Sendable {
     let options: ClusterOptions
     let logger: Logger
 
@@ -19,7 +19,7 @@ package struct StartObstacles: Sendable {
         self.logger = logger
     }
 
-    /// Returns the first obstacle, since the later ones are mostly its effects.
+    /// Returns the first blocker, since the later ones are mostly its effects.
     /// - Parameter isRunning: true for a node that has been started, whose store or credentials may still be refused.
     package func findings(isRunning: Bool) async -> [Finding] {
         let layout = ClusterLayout(self.options)
@@ -28,13 +28,13 @@ package struct StartObstacles: Sendable {
             // A worker that runs needs these files too, as soon as one of its components restarts.
             if self.options.isWorker { try self.checkCredentials() }
         } catch {
-            return [Finding(refusal: error, start: Remedies(self.options).start)]
+            return [Finding(startError: error, start: Remedies(self.options).start)]
         }
         let store = StoreRecord(layout)
-        guard let fault = (isRunning ? nil : store.fault(of: self.options)) ?? store.lastFault else {
+        guard let failure = (isRunning ? nil : store.failure(of: self.options)) ?? store.lastFailure else {
             return FindingRecord(layout, .start).findings
         }
-        return [await fault.finding(self.options, logger: self.logger)]
+        return [await failure.finding(self.options, logger: self.logger)]
     }
 
     private func checkDirectories() throws {

@@ -10,13 +10,13 @@ internal import Reporting
 internal import Supervision
 internal import Synchronization
 
-/// The privileged half of a process that has given up root. It does what `FileGrants` and `DeputyTask` list, has no
+/// The privileged half of a process that has given up root. It does what `FileGrants` and `PrivilegedTask` list, has no
 /// port, and ends with that process. The supervisor does not do this itself, since it must never wait for a disk.
 ///
 /// State: confined to the only thread of its process.
-struct ProcessDeputy {
-    /// The number of refusals that are logged, so that a process cannot fill the disk with them.
-    private static let refusalsMax = 20
+struct HelperProcess {
+    /// The number of denials that are logged, so that a process cannot fill the disk with them.
+    private static let denialsMax = 20
 
     private let options: ClusterOptions
     private let role: ProcessRole
@@ -25,48 +25,48 @@ struct ProcessDeputy {
     private let log: LogRotation
     private let logger: Logger
     private var virtualIP: VirtualIPHolder?
-    private var refusals = 0
+    private var denials = 0
 
-    /// True if one of this process's deputies has ended.
+    /// True if one of this process's helpers has ended.
     static var isAnyGone: Bool {
-        [PrivilegedHelper.current, DeputyTask.deputyOfVirtualIP.withLock(\.self)].contains { $0?.isGone == true }
+        [PrivilegedHelper.current, PrivilegedTask.virtualIPHelper.withLock(\.self)].contains { $0?.isGone == true }
     }
 
-    /// Forks the deputies of this process, which must have a single thread.
-    /// - Parameter listener: the API server's socket, if it has inherited one, which a deputy must not keep open.
+    /// Forks the helpers of this process, which must have a single thread.
+    /// - Parameter listener: the API server's socket, if it has inherited one, which a helper must not keep open.
     static func start(for process: NodeProcess, options: ClusterOptions, log: LogRotation, listener: Int32?) throws {
-        let deputy = ProcessDeputy(
+        let helper = HelperProcess(
             options: options,
             role: process.role,
             supervisor: getppid(),
             grants: FileGrants(options, role: process.role),
             log: log,
-            logger: process.logger.of("deputy"),
+            logger: process.logger.of("privileged-helper"),
             virtualIP: options.controlPlane.virtualIP.map {
                 VirtualIPHolder(address: $0, nodeAddress: options.nodeAddress)
             }
         )
         if process.role == .api, options.controlPlane.virtualIP != nil {
-            let holder = try deputy.fork(as: "martlet-vip", closing: listener)
-            DeputyTask.deputyOfVirtualIP.withLock { $0 = holder }
+            let holder = try helper.fork(as: "martlet-vip", closing: listener)
+            PrivilegedTask.virtualIPHelper.withLock { $0 = holder }
         }
-        PrivilegedHelper.current = try deputy.fork(as: process.role.deputyName, closing: listener)
+        PrivilegedHelper.current = try helper.fork(as: process.role.helperName, closing: listener)
     }
 
     private func fork(as name: String, closing listener: Int32?) throws -> PrivilegedHelper {
         let (own, other) = try UnixSocket.pair()
         guard try CurrentProcess.fork() == nil else { return PrivilegedHelper(own) }
         CurrentProcess.setName(name)
-        // A terminal signals all processes, and the other one needs its deputy until it has stopped.
+        // A terminal signals all processes, and the other one needs its helper until it has stopped.
         for number in [SIGINT, SIGTERM, SIGPIPE] { signal(number, SIG_IGN) }
         for number in [own.number] + [listener].compactMap(\.self) { close(number) }
-        var deputy = self
-        withExtendedLifetime(own) { PrivilegedHelper.serve(other) { try deputy.answer($0) } }
+        var helper = self
+        withExtendedLifetime(own) { PrivilegedHelper.serve(other) { try helper.answer($0) } }
         CurrentProcess.exit(EXIT_SUCCESS)
     }
 
     private mutating func answer(_ request: PrivilegedHelper.Request) throws -> PrivilegedHelper.Reply {
-        if request.action == .task, let task = DeputyTask(rawValue: request.path),
+        if request.action == .task, let task = PrivilegedTask(rawValue: request.path),
             self.role == .api || task == .wakeSupervisor
         {
             do {
@@ -75,7 +75,7 @@ struct ProcessDeputy {
                 return PrivilegedHelper.Reply(bytes: Array("\(error)".utf8))
             }
         }
-        guard self.grants.allows(request) else { throw self.refusal(of: request) }
+        guard self.grants.allows(request) else { throw self.denial(of: request) }
         // This process writes to the log, too.
         if request.action == .open, request.path == self.log.path { try? self.log.reopenIfRotated() }
         return try Self.grant(request)
@@ -108,7 +108,7 @@ struct ProcessDeputy {
         return PrivilegedHelper.Reply()
     }
 
-    private mutating func run(_ task: DeputyTask, with bytes: [UInt8]) throws -> Descriptor? {
+    private mutating func run(_ task: PrivilegedTask, with bytes: [UInt8]) throws -> Descriptor? {
         switch task {
         case .wakeSupervisor: kill(self.supervisor, SIGUSR1)
         case .listen: return try IPAddress(self.options.anyAddress)?.listen(at: self.options.apiServer.port)
@@ -119,19 +119,19 @@ struct ProcessDeputy {
             guard texts.count == 3 else { throw BootstrapError(.process, "a kubeconfig needs three texts") }
             let pair = KeyPair(certificatePEM: texts[1], privateKeyPEM: texts[2])
             try AdministratorFile(path: self.options.kubeconfig)
-                .write(port: self.options.apiServer.port, authorityPEM: texts[0], pair: pair)
+                .write(port: self.options.apiServer.port, caPEM: texts[0], pair: pair)
         }
         return nil
     }
 
-    private mutating func refusal(of request: PrivilegedHelper.Request) -> SyscallError {
+    private mutating func denial(of request: PrivilegedHelper.Request) -> SyscallError {
         let error = SyscallError(call: "\(request.action)", object: request.path, errno: ErrorNumber.denied)
         // A file that does not exist is no secret, and its absence may be what the process wants to know.
         if [.open, .connect, .remove].contains(request.action), Files.kind(of: request.path) == nil {
             return SyscallError(call: error.call, object: error.object, errno: ErrorNumber.noEntry)
         }
-        self.refusals += 1
-        guard self.refusals <= Self.refusalsMax else { return error }
+        self.denials += 1
+        guard self.denials <= Self.denialsMax else { return error }
         self.logger.warning(
             "refused access to a file",
             metadata: ["process": "\(self.role.processName)", LogKey.error: "\(error)"]

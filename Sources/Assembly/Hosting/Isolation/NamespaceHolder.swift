@@ -10,7 +10,7 @@ internal import Supervision
 
 /// The process that makes the namespaces of an `IsolatedCluster`, and connects their network to the host's for as long
 /// as their first process lives. All of it runs on the only thread of its process.
-struct NamespaceKeeper {
+struct NamespaceHolder {
     /// The program that connects the networks.
     static let connector = "slirp4netns"
 
@@ -18,14 +18,14 @@ struct NamespaceKeeper {
     /// True if this process's cgroup is delegated to the user.
     let hasCgroup: Bool
 
-    /// Starts the keeper, and returns when the namespaces can be entered.
-    /// - Parameter lock: the cluster's lock. The keeper shares it until then, in case this process is killed.
-    /// - Throws: `ExitStatus` if the keeper has failed; it has then printed its error.
+    /// Starts the holder, and returns when the namespaces can be entered.
+    /// - Parameter lock: the cluster's lock. The holder shares it until then, in case this process is killed.
+    /// - Throws: `ExitStatus` if the holder has failed; it has then printed its error.
     func start(holding lock: Descriptor) throws {
         let ids = getuid() == 0 ? nil : try SubordinateIDs()
-        let keeper = try DetachedProcess(keeping: lock) { try self.run(starter: $0, lock: lock, mapsUsers: ids != nil) }
-        try ids?.map(into: keeper)
-        try keeper.channel.waitForByte()
+        let holder = try DetachedProcess(keeping: lock) { try self.run(starter: $0, lock: lock, mapsUsers: ids != nil) }
+        try ids?.map(into: holder)
+        try holder.channel.waitForByte()
     }
 
     private func run(starter: Descriptor, lock: Descriptor, mapsUsers: Bool) throws {
@@ -34,7 +34,7 @@ struct NamespaceKeeper {
         chdir("/")
         umask(0o022)
         if mapsUsers { try SubordinateIDs.enterNamespace(mappedBy: starter) }
-        try SubordinateIDs.explainingRefusal { try CurrentProcess.unshare([.mounts, .processes]) }
+        try SubordinateIDs.explainingDenial { try CurrentProcess.unshare([.mounts, .processes]) }
         try self.files.mountShared()
         let first = try DetachedProcess(self.runFirstProcess)
         try first.channel.waitForByte()
@@ -53,15 +53,15 @@ struct NamespaceKeeper {
         }
     }
 
-    private func runFirstProcess(keeper: Descriptor) throws {
+    private func runFirstProcess(holder: Descriptor) throws {
         CurrentProcess.setName("martlet-init")
         martlet_end_with_parent()
         try CurrentProcess.unshare([.mounts, .network, .hostname, .ipc, .cgroups])
-        try SubordinateIDs.explainingRefusal { try self.files.enterRoot(hasCgroup: self.hasCgroup) }
+        try SubordinateIDs.explainingDenial { try self.files.enterRoot(hasCgroup: self.hasCgroup) }
         // A node is named after its machine, and the copy of a cluster must have the same on any other.
         let name = LocalNode.name(1)
         if self.files.clusters != nil { sethostname(name, name.utf8.count) }
-        try keeper.detach()
+        try holder.detach()
         CurrentProcess.reapForEver()
     }
 
@@ -83,7 +83,7 @@ struct NamespaceKeeper {
         let (pid, ready) = try start()
         guard try ready.read(upTo: 1).isEmpty else { return }
         _ = try Child.wait(pid: pid)
-        let complaint = (Files.line(log) ?? "").parts("\n").joined(separator: "; ")
-        throw BootstrapError(.process, "\(Self.connector) cannot connect the cluster's network: \(complaint)")
+        let errorText = (Files.line(log) ?? "").parts("\n").joined(separator: "; ")
+        throw BootstrapError(.process, "\(Self.connector) cannot connect the cluster's network: \(errorText)")
     }
 }

@@ -10,7 +10,7 @@ internal import Supervision
 internal import Upgrade
 
 /// Carries out an `UpgradeStep` on this node, beside the node's own processes.
-package struct ProgramTrial {
+package struct UpgradeStepRunner {
     private static let pollInterval = Duration.milliseconds(100)
 
     private let options: ClusterOptions
@@ -51,10 +51,10 @@ package struct ProgramTrial {
         switch step {
         case .try:
             let upgrade = try NodeUpgrade(self.options, to: self.program, logger: self.logger)
-            var objections = try await upgrade.plan().objections
+            var blockers = try await upgrade.plan().blockers
             // The node may have been started from another place since the upgrade was planned.
-            if let obstacle = UpgradeDirectory.obstacle(toInstallingAt: installed) { objections.append(obstacle) }
-            guard objections.isEmpty else { throw BootstrapError(.badOption, objections.joined(separator: "; ")) }
+            if let blocker = UpgradeDirectory.blocker(toInstallingAt: installed) { blockers.append(blocker) }
+            guard blockers.isEmpty else { throw BootstrapError(.badOption, blockers.joined(separator: "; ")) }
             try await upgrade.prepare(as: operation, console: self.console)
             try await upgrade.restart(timeout: timeout, as: operation, console: self.console) {
                 try await self.awaitConfirmation(within: confirmationTimeout)

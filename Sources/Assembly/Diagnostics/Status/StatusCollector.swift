@@ -22,7 +22,7 @@ internal import Supervision
 internal import Transport
 
 /// Gathers the status of this machine's node (`martlet status`). All servers are asked at the same time.
-package struct StatusSurvey: Sendable {
+package struct StatusCollector: Sendable {
     private let node: NodeQuestions
 
     private var options: ClusterOptions { self.node.options }
@@ -49,7 +49,7 @@ package struct StatusSurvey: Sendable {
     }
 
     func status() async -> NodeStatus {
-        var status = await self.survey()
+        var status = await self.collect()
         let journal = OperationJournal(dataDirectory: self.options.dataDirectory)
         let operations = journal.findings
         // The operation on a cluster of --nodes stands for those that it runs on the nodes.
@@ -59,7 +59,7 @@ package struct StatusSurvey: Sendable {
         return status
     }
 
-    private func survey() async -> NodeStatus {
+    private func collect() async -> NodeStatus {
         if let cluster = LocalCluster(self.options) { return await self.status(of: cluster) }
         var status = self.blankStatus
         status.process = self.node.process
@@ -67,7 +67,7 @@ package struct StatusSurvey: Sendable {
         status.lastBackup = await self.options.lastBackup()
         status.remedies = Remedies(self.options, backup: status.lastBackup)
         async let preflight = Preflight(options: self.options).findings(isRunning: isRunning)
-        async let obstacles = StartObstacles(options: self.options, logger: self.node.logger).findings(
+        async let blockers = StartBlockers(options: self.options, logger: self.node.logger).findings(
             isRunning: isRunning
         )
         async let hungDirectory = self.hungDirectory()
@@ -86,7 +86,7 @@ package struct StatusSurvey: Sendable {
             status.publishedPorts = PublicationRecord.read(self.node.layout)?.entries
             await self.addAnswers(to: &status)
             self.addLoops(to: &status)
-            status.trials = await self.trials(after: status)
+            status.checks = await self.checks(after: status)
         } else {
             status.pods = self.pods(try? await self.node.inventory())
         }
@@ -96,24 +96,24 @@ package struct StatusSurvey: Sendable {
             + ImageArchives(directory: self.node.layout.images).findings
         let reported = FindingRecord.Topic.running.flatMap { FindingRecord(self.node.layout, $0).findings }
         let ofFiles = isRunning ? self.options.components.flatMap { $0.findings(self.options) } : []
-        let refusals = await preflight + obstacles
-        // The remedy of an obstacle ends with a start, which by itself would only fail again.
-        let hasRemedy = await !obstacles.isEmpty
+        let startErrors = await preflight + blockers
+        // The remedy of a blocker ends with a start, which by itself would only fail again.
+        let hasRemedy = await !blockers.isEmpty
         let findings = status.findings(including: await ofComponents.compactMap(\.self).flatMap(\.self) + ofFiles)
         status.attention =
-            refusals + findings.filter { $0.kind != .stopped || !hasRemedy } + reported + files
-        let isUnchecked = await ofComponents.contains(nil) || status.trials == nil
+            startErrors + findings.filter { $0.kind != .stopped || !hasRemedy } + reported + files
+        let isUnchecked = await ofComponents.contains(nil) || status.checks == nil
         if status.attention.isEmpty, isUnchecked { status.attention = [Self.unchecked] }
         return status
     }
 
-    /// - Returns: nil if the API or the node is not ready, since the trials would then only show the effects of that.
-    private func trials(after status: NodeStatus) async -> [Trial]? {
+    /// - Returns: nil if the API or the node is not ready, since the checks would then only show the effects of that.
+    private func checks(after status: NodeStatus) async -> [CheckResult]? {
         guard status.apiFailure == nil, status.isReady else { return nil }
-        let trials = try? await self.node.askAPI(within: StatusTrials.timeout * 2) { [options] client in
-            await StatusTrials(options: options, client: client, startedAt: status.startedAt ?? 0).run()
+        let checks = try? await self.node.askAPI(within: StatusChecks.timeout * 2) { [options] client in
+            await StatusChecks(options: options, client: client, startedAt: status.startedAt ?? 0).run()
         }
-        return trials ?? [Trial("trials", finding: Self.unchecked)]
+        return checks ?? [CheckResult("checks", finding: Self.unchecked)]
     }
 
     /// Returns the findings for which each component asks the API; nil for one that has had no answer.
@@ -319,14 +319,14 @@ package struct StatusSurvey: Sendable {
         }
     }
 
-    private func members() async -> [SurveyedMember] {
+    private func members() async -> [MemberReport] {
         guard !self.options.isWorker, let store = try? StoreMembership(self.options, logger: self.node.logger) else {
             return []
         }
         let others: [(name: String, urls: [String])] = store.others.map { ($0.name, [$0.url]) }
         let external = self.options.externalStore?.servers.map { (name: $0, urls: [$0]) }
         let all = external ?? [(self.options.nodeName, [])] + others
-        return await all.mapAtOnce { name, urls in await store.survey(name, at: urls) }
+        return await all.mapAtOnce { name, urls in await store.ask(name, at: urls) }
     }
 
     /// - Parameter answer: the runtime's lists; nil to read its records instead.

@@ -9,7 +9,7 @@ import Wire
 @testable import DesiredObjects
 
 /// The manifests directory of a control plane.
-struct ManifestKeeperTests {
+struct ManifestReconcilerTests {
     private static let namespace = "{apiVersion: v1, kind: Namespace, metadata: {name: shop}}"
     private static let pod = "apiVersion: v1\nkind: Pod\nmetadata: {name: p}\n"
     private static let maps = "namespaces/default/configmaps"
@@ -88,7 +88,7 @@ struct ManifestKeeperTests {
     }
 
     @Test(arguments: [("name: c", ""), ("name: C_", "spec.containers[0].name"), ("name: c, comand: []", "comand")])
-    func faultsOfStaticPodsAreNamed(container: String, named: String) {
+    func errorsOfStaticPodsAreNamed(container: String, named: String) {
         let problem = StaticPodFile.problem(in: Array("\(Self.pod)spec: {containers: [{image: i, \(container)}]}".utf8))
         #expect(named.isEmpty ? problem == nil : problem?.contains(named) == true)
     }
@@ -109,10 +109,10 @@ struct ManifestKeeperTests {
             #expect(await scene.has("\(Self.maps)/x"))
 
             // A file that is still growing prunes nothing.
-            var keeper = scene.keeper()
+            var reconciler = scene.reconciler()
             for length in 1...3 {
                 try scene.write("a/1.yaml", String(repeating: "#", count: length))
-                for _ in 0...ManifestKeeper.looksPerPass { try await keeper.look() }
+                for _ in 0...ManifestReconciler.looksPerPass { try await reconciler.look() }
             }
             #expect(await scene.has("\(Self.maps)/x"))
 

@@ -10,12 +10,12 @@ internal import RPC
 internal import Reporting
 internal import Runtime
 
-/// The trial of `martlet check` that runs a container. Its image is made on the spot, and holds one program that only
+/// The check of `martlet check` that runs a container. Its image is made on the spot, and holds one program that only
 /// exits, so that neither a registry nor a program of the machine is needed.
-struct ContainerTrial: Sendable {
+struct ContainerCheck: Sendable {
     private static let startTime = Duration.seconds(40)
     /// The reasons for which a container waits that do not pass by themselves.
-    private static let obstacles: Set = [
+    private static let blockers: Set = [
         "CreateContainerError", "CreateContainerConfigError", "RunContainerError", "ImageInspectError",
         "ErrImageNeverPull",
     ]
@@ -28,11 +28,11 @@ struct ContainerTrial: Sendable {
 
     /// Runs the container, and removes its image again.
     /// - Parameter create: creates a pod in this namespace, and returns the name under which the API has it.
-    func run(in namespace: String, create: (CoreV1.Pod) async throws -> String) async -> Trial {
+    func run(in namespace: String, create: (CoreV1.Pod) async throws -> String) async -> CheckResult {
         guard self.node.options.externalRuntime == nil else {
-            return Trial("container", skipped: "an external runtime has the node's images")
+            return CheckResult("container", skipped: "an external runtime has the node's images")
         }
-        var pod = TrialObjects.pod("\(self.name)-container", in: namespace, on: self.node.options.nodeName)
+        var pod = CanaryObjects.pod("\(self.name)-container", in: namespace, on: self.node.options.nodeName)
         pod.spec.containers[0].image = self.image
         pod.spec.restartPolicy = .never
         var finding: Finding?
@@ -41,13 +41,13 @@ struct ContainerTrial: Sendable {
             try await self.awaitSuccess(of: try await create(pod), in: namespace)
         } catch {
             let remedy = "see `martlet logs runtime`"
-            finding = Finding(.trialFailed, "no container starts on this node", cause: "\(error)", remedy: remedy)
+            finding = Finding(.checkFailed, "no container starts on this node", cause: "\(error)", remedy: remedy)
         }
         let request = CRI.RemoveImageRequest { $0.image = CRI.ImageSpec { $0.image = self.image } }
         // A task of its own is not cancelled with this one.
         _ = await Task { try? await self.node.askRuntime { try await $0.call(CRI.ImageService.removeImage, request) } }
             .value
-        return Trial("container", "image, runtime, cgroups", finding: finding)
+        return CheckResult("container", "image, runtime, cgroups", finding: finding)
     }
 
     private func importImage() async throws {
@@ -71,7 +71,7 @@ struct ContainerTrial: Sendable {
                 guard end.exitCode != 0 else { return true }
                 throw BootstrapError(.process, end.message.nonEmpty ?? "it has exited with status \(end.exitCode)")
             }
-            if let waiting = state?.waiting, Self.obstacles.contains(waiting.reason) {
+            if let waiting = state?.waiting, Self.blockers.contains(waiting.reason) {
                 throw BootstrapError(.process, waiting.message)
             }
             return false

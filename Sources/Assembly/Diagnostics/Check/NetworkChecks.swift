@@ -9,7 +9,7 @@ internal import Reporting
 
 /// Tries the pod network from inside one pod of this node. The sockets are made in the pod's network namespace, so
 /// their packets take the same way as those of a container.
-struct NetworkTrials: Sendable {
+struct NetworkChecks: Sendable {
     /// A pod on another node. Its kernel answers, so it needs no program.
     struct Remote: Sendable {
         var node: String
@@ -33,7 +33,7 @@ struct NetworkTrials: Sendable {
     }
 
     /// Connects to a pod of the same node that listens at `port`, and to a Service.
-    func local(_ neighbours: [IPAddress], service: IPAddress?, servicePort: Int) async -> [Trial] {
+    func local(_ neighbours: [IPAddress], service: IPAddress?, servicePort: Int) async -> [CheckResult] {
         async let direct = neighbours.mapAtOnce { address in
             await self.failure(.connection(port: Self.port), address).map {
                 self.causes.neighbour(address, failure: $0)
@@ -42,15 +42,15 @@ struct NetworkTrials: Sendable {
         var failure: String?
         if let service { failure = await self.failure(.connection(port: servicePort), service) }
         let findings = await direct.compactMap(\.self)
-        let first = Trial("pod to pod", neighbours.map(\.description).joined(separator: ", "), findings: findings)
+        let first = CheckResult("pod to pod", neighbours.map(\.description).joined(separator: ", "), findings: findings)
         guard let service else { return [first] }
         let finding = failure.map { self.causes.service(service, failure: $0, podsAnswer: findings.isEmpty) }
-        return [first, Trial("Service", "\(service)", finding: finding)]
+        return [first, CheckResult("Service", "\(service)", finding: finding)]
     }
 
-    func across(_ remotes: [Remote]) async -> Trial {
+    func across(_ remotes: [Remote]) async -> CheckResult {
         guard !remotes.isEmpty else {
-            return Trial("pod to pod across nodes", skipped: "no other node is ready and runs a pod")
+            return CheckResult("pod to pod across nodes", skipped: "no other node is ready and runs a pod")
         }
         let findings = await remotes.mapAtOnce { remote -> Finding? in
             for address in remote.addresses {
@@ -64,7 +64,7 @@ struct NetworkTrials: Sendable {
             return nil
         }
         let names = remotes.count > 4 ? "\(remotes.count) nodes" : remotes.map(\.node).joined(separator: ", ")
-        return Trial("pod to pod across nodes", names, findings: findings.compactMap(\.self))
+        return CheckResult("pod to pod across nodes", names, findings: findings.compactMap(\.self))
     }
 
     private func finding(of remote: Remote, at address: IPAddress, failure: String) async -> Finding {
@@ -85,23 +85,25 @@ struct NetworkTrials: Sendable {
         )
     }
 
-    func dns() async -> Trial {
+    func dns() async -> CheckResult {
         guard !self.options.skips(.dns), let service = IPAddress(self.options.dnsServiceAddress),
             let server = IPAddress(self.options.nodeAddress)
-        else { return Trial("DNS", skipped: "Martlet's DNS server is off") }
+        else { return CheckResult("DNS", skipped: "Martlet's DNS server is off") }
         let name = "kubernetes.default.svc.\(self.options.networking.dnsDomain)"
-        guard let failure = await self.failure(.lookup(name), service) else { return Trial("DNS", name, finding: nil) }
+        guard let failure = await self.failure(.lookup(name), service) else {
+            return CheckResult("DNS", name, finding: nil)
+        }
         let direct = await self.failure(.knock(port: self.options.dns.port), server, timeout: .zero)
-        return Trial("DNS", finding: self.causes.dns(name, failure: failure, serverAnswers: direct == nil))
+        return CheckResult("DNS", finding: self.causes.dns(name, failure: failure, serverAnswers: direct == nil))
     }
 
     /// Asks the questions that the host got answers to.
-    func egress(_ surroundings: Surroundings) async -> Trial {
-        let probes = surroundings.answered.filter { probe in
+    func egress(_ targets: ProbeTargets) async -> CheckResult {
+        let probes = targets.answered.filter { probe in
             self.pod.addresses.contains { $0.family == probe.address.family }
         }
         guard !probes.isEmpty else {
-            return Trial("egress", skipped: "no gateway or name server answers the node itself")
+            return CheckResult("egress", skipped: "no gateway or name server answers the node itself")
         }
         let findings = await probes.mapAtOnce { probe in
             await probe.failure(from: self.pod, timeout: Self.shortTimeout).map {
@@ -109,19 +111,21 @@ struct NetworkTrials: Sendable {
             }
         }
         let names = Set(probes.map(\.address.description)).sorted().joined(separator: ", ")
-        return Trial("egress", names, finding: findings.compactMap(\.self).first)
+        return CheckResult("egress", names, finding: findings.compactMap(\.self).first)
     }
 
     /// Sends packets as large as the pod's link allows to each place that answers small ones.
-    func mtu(to places: [(name: String, address: IPAddress)]) async -> Trial {
+    func mtu(to places: [(name: String, address: IPAddress)]) async -> CheckResult {
         let own = self.pod.addresses.first?.description ?? ""
         let link = try? await NetworkProbe.onThread(in: self.pod) { try HostLinks().link(withAddress: own) }
-        guard let mtu = link?.mtu else { return Trial("MTU", skipped: "the pod's link was not found") }
+        guard let mtu = link?.mtu else { return CheckResult("MTU", skipped: "the pod's link was not found") }
         let results = await places.mapAtOnce {
             await Self.largePackets(mtu, from: self.pod, to: $0, causes: self.causes)
         }
-        guard results.contains(where: \.isTried) else { return Trial("MTU", skipped: "nothing answers small packets") }
-        return Trial("MTU", "\(mtu) bytes", findings: results.compactMap(\.finding))
+        guard results.contains(where: \.isTried) else {
+            return CheckResult("MTU", skipped: "nothing answers small packets")
+        }
+        return CheckResult("MTU", "\(mtu) bytes", findings: results.compactMap(\.finding))
     }
 
     /// Sends a large packet to a place, if that answers a small one.
