@@ -335,7 +335,11 @@ let package = Package(
             ]
         ),
         // Layer 6: assembly
-        library(.assembly, "Reporting", ["Core", "Documents", "KubernetesAPI", "Linux", "Logs", "Transport", logging]),
+        library(
+            .assembly,
+            "Reporting",
+            ["Core", "Documents", "Settings", "KubernetesAPI", "Linux", "Logs", "Transport", logging]
+        ),
         library(
             .assembly,
             "Supervision",
@@ -480,9 +484,9 @@ let package = Package(
             [
                 "Core", "Documents", "Settings", "KubernetesAPI", "DNSMessages", "Linux", "Logs", "Systemd", "Identity",
                 "Transport", "Store", "KubernetesClient", "APIServer", "Scheduler", "Controllers", "Kubelet", "Runtime",
-                "Proxy", "DNS", "CloudProvider", "Reporting", "Supervision", "NodeState", "NodeConfiguration", "Node",
-                "ClusterPKI", "Backup", "Lifecycle", "Migration", "Upgrade", "Hosting", "Diagnostics", "Envtest",
-                arguments, logging,
+                "Proxy", "DNS", "CloudProvider", "Reporting", "Supervision", "DesiredObjects", "NodeState",
+                "NodeConfiguration", "Node", "ClusterPKI", "Backup", "Lifecycle", "Migration", "Upgrade", "Hosting",
+                "Diagnostics", "Envtest", arguments, logging,
             ]
         ),
         library(
@@ -490,7 +494,7 @@ let package = Package(
             "Benchmarks",
             [
                 "Core", "Documents", "RPCMessages", "KubernetesAPI", "Linux", "Systemd", "Identity", "Transport", "RPC",
-                "KubernetesClient", "Runtime", "Reporting", "Supervision", "NodeState", "NodeConfiguration",
+                "KubernetesClient", "Runtime", "Reporting", "Supervision", "NodeState", "NodeConfiguration", "Node",
                 "ClusterPKI", "Lifecycle", "Diagnostics", nio, arguments, logging,
             ]
         ),

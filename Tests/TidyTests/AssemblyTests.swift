@@ -21,6 +21,18 @@ struct AssemblyTests {
         #expect(found.map(\.path) == [])
     }
 
+    /// On a named cluster, these would act on the machine's own. A mention such as "a cluster of `martlet up`" names
+    /// the command, and does not suggest it.
+    @Test func messagesSuggestCommandsAsValues() {
+        let command = /`martlet (status|check|logs|stop|reset|restore|backup|abandon|up( --detach)?`|volume list)/
+        let found = Self.files.filter { $0.target != "MartletCommands" }.flatMap { file in
+            file.code.filter { $0.text.contains("`martlet ") }.filter { line in
+                line.text.replacing(/(of |for |: ")`martlet up`/, with: "").contains(command)
+            }.map { "\(file.path):\($0.number)" }
+        }
+        #expect(found == [], "use `SuggestedCommand`")
+    }
+
     @Test func theFoldersOfNodeNameOnlyTypesOfThoseBefore() throws {
         let folders = ["Operations", "Directories", "Backups", "Network", "Cluster", "Running", "Components"]
         #expect(try SourceTree.upwardReferences(in: "Sources/Assembly/Node", folders: folders) == [])

@@ -34,7 +34,7 @@ package struct BackupArchive {
         if replacesNode, let defect = await self.keys.defect() {
             throw BootstrapError(.file, "the backup is unusable: \(defect). Use an earlier one. Nothing was changed")
         }
-        if let warning = self.file.keyWarning { console.line(warning) }
-        for defect in await self.file.defects() { console.line("Warning: the backup is incomplete: \(defect).") }
+        if let warning = self.file.keyWarning { console.warning(warning) }
+        for defect in await self.file.defects() { console.warning("the backup is incomplete: \(defect).") }
     }
 }

@@ -96,7 +96,7 @@ package struct BackupFile {
     }
 
     /// The line to print if the backup's encryption protects nothing.
-    package var keyWarning: String? { self.key?.warning(about: self.path).map { "Warning: \($0)." } }
+    package var keyWarning: String? { self.key?.warning(about: self.path).map { "\($0)." } }
 
     /// Returns all that would be lost if a node depended on this backup, although its sums are right.
     package func defects() async -> [String] {

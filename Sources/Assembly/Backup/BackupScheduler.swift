@@ -56,12 +56,11 @@ package struct BackupScheduler: Sendable {
         } catch {
             try Task.checkCancellation()
             self.logger.failed(to: "make the scheduled backup", cause: error, level: .error, logAfter: .zero)
-            let cause = "\(error)"
             let step =
-                cause.contains("(errno \(ErrorNumber.noSpace))")
+                BootstrapError.isForLackOfSpace(error)
                 ? RemedyStep(action: .freeSpace, path: self.schedule.directory)
                 : .manual("remove that cause; Martlet tries again every minute")
-            let finding = Finding(.backupFailed, "the scheduled backup fails", cause: cause, steps: [step])
+            let finding = Finding(.backupFailed, "the scheduled backup fails", cause: "\(error)", steps: [step])
             self.report(finding, as: .backupFailed)
         }
         do {
@@ -108,14 +107,12 @@ package struct BackupScheduler: Sendable {
             .seconds(self.secondsMax),
             message: "it has not ended within \(self.secondsMax) s"
         ) { [arguments] in
-            try await self.program.outcome(arguments, outputBytesMax: 4 << 20)
+            try await self.program.events(of: arguments)
         }
-        guard outcome.status == 0 else {
-            let errorText = Self.errorText(outcome)
-            throw BootstrapError(.process, BootstrapError.message(in: errorText) ?? errorText)
+        if let failure = outcome.failure {
+            throw BootstrapError(failure.topic == .fullDisk ? .diskFull : .process, failure.text)
         }
-        let lines = String(decoding: outcome.output, as: UTF8.self).split(separator: "\n")
-        self.report(warnings: lines.filter { $0.hasPrefix(BackupSchedule.warningPrefix) })
+        self.report(warnings: outcome.events.filter { $0.kind == .warning })
     }
 
     /// Throws if the directory is no longer on the file system that it was on. The backups would otherwise go to the
@@ -135,15 +132,15 @@ package struct BackupScheduler: Sendable {
     }
 
     /// Logs the warnings of a backup. A volume without data is the node's trouble, so it is a finding too.
-    private func report(warnings: [Substring]) {
-        for line in warnings {
-            self.logger.warning("scheduled backup needs attention", metadata: ["reason": "\(line)"])
+    private func report(warnings: [ConsoleEvent]) {
+        for warning in warnings {
+            self.logger.warning("scheduled backup needs attention", metadata: ["reason": "\(warning.text)"])
         }
-        let finding = warnings.first { $0.hasSuffix(BackupSchedule.lostVolumeSuffix) }.map { line in
+        let finding = warnings.first { $0.topic == .missingVolume }.map { warning in
             Finding(
                 .backupIncomplete,
                 "the newest scheduled backup lacks a volume",
-                cause: String(line.trimmingPrefix(BackupSchedule.warningPrefix)),
+                cause: warning.text,
                 remedy:
                     "mount the disk of \(ClusterLayout(self.options).volumes), or delete the PersistentVolume if its "
                     + "data are gone; the next backup ends this"
@@ -164,15 +161,9 @@ package struct BackupScheduler: Sendable {
         let outcome = try await Program.required("timeout").outcome(["-k", "10", "\(seconds)"] + shell)
         guard outcome.status == 0 else {
             let hint = outcome.status == Self.timedOutStatus ? "; its time limit is \(seconds) seconds" : ""
-            throw BootstrapError(.process, Self.errorText(outcome) + hint)
+            throw BootstrapError(.process, outcome.failureText + hint)
         }
         try await BlockingWork.run(Self.threads) { try record.write([newest]) }
-    }
-
-    /// Returns a program's status and the last lines of its errors, which is where programs say why they give up.
-    private static func errorText(_ outcome: Child.Outcome) -> String {
-        let lines = String(decoding: outcome.errors.suffix(2000), as: UTF8.self).split(separator: "\n").suffix(5)
-        return "exit status \(outcome.status)" + (lines.isEmpty ? "" : ": " + lines.joined(separator: "; "))
     }
 }
 
@@ -181,20 +172,22 @@ extension BackupSchedule {
     /// longer has. The node starts in any case, since the cluster can run without backups.
     package static func reviewAtStart(for options: ClusterOptions, console: Console) {
         if options.backupSchedule == nil { FindingRecord(ClusterLayout(options), .backup).write([]) }
-        for line in Self.notes(on: options) { console.line(line) }
+        Self.notes(on: options).forEach(console.emit)
     }
 
-    /// Returns a line for each reason why the settings would not give the backups that they seem to ask for.
-    package static func notes(on options: ClusterOptions) -> [String] {
+    /// Returns the reasons why the settings would not give the backups that they seem to ask for.
+    package static func notes(on options: ClusterOptions) -> [ConsoleEvent] {
         guard let schedule = options.backupSchedule else {
             guard options.backups.directory != nil else { return [] }
-            return ["Note: a worker has only volumes to back up, and does that with --backup-volumes true."]
+            return [
+                ConsoleEvent(.note, "a worker has only volumes to back up, and does that with --backup-volumes true.")
+            ]
         }
         do {
             _ = try schedule.keyFile.map(BackupKey.encrypting)
             return []
         } catch {
-            return ["\(Self.warningPrefix)scheduled backups fail until --backup-key-file is fixed: \(error)"]
+            return [ConsoleEvent(.warning, "scheduled backups fail until --backup-key-file is fixed: \(error)")]
         }
     }
 }

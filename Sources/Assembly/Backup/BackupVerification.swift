@@ -32,6 +32,8 @@ package struct BackupVerification {
             throw BootstrapError(.file, "\(self.path) is incomplete: \(defects.joined(separator: "; "))")
         }
         let verdict = "\(self.path) is sound, and holds \(file.summary(countsNoVolumes: true))"
-        return [file.keyWarning, verdict].compactMap(\.self).joined(separator: "\n")
+        return [file.keyWarning.map { ConsoleEvent(.warning, $0).line }, verdict].compactMap(\.self).joined(
+            separator: "\n"
+        )
     }
 }

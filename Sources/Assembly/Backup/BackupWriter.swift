@@ -11,6 +11,7 @@ internal import NodeState
 internal import Reporting
 internal import Settings
 internal import Store
+internal import Supervision
 
 /// Makes the `BackupFile` of a running control plane, or of a worker.
 package struct BackupWriter {
@@ -65,7 +66,8 @@ package struct BackupWriter {
         do {
             warnings = try self.pack(snapshot: self.store == nil ? nil : snapshotPath, to: output, fileKey: fileKey)
         } catch let error as ArchiveError {
-            throw BootstrapError(.file, "\(path): \(error)")
+            let isFull = (error.cause as? SyscallError)?.isForLackOfSpace == true
+            throw BootstrapError(isFull ? .diskFull : .file, "\(path): \(error)")
         }
         // Otherwise the page cache would be verified, and not the disk.
         _ = posix_fadvise(output.number, 0, 0, POSIX_FADV_DONTNEED)
@@ -143,7 +145,7 @@ package struct BackupWriter {
         var warnings = try self.nodesWithVolumes.flatMap {
             try VolumeDirectory(root: ClusterLayout($0).volumes).waitingVolumes()
         }
-        .map { "the volume \($0) is not in it, because its restored copy is not in use: see `martlet volume list`" }
+        .map { "the volume \($0) is not in it, because its restored copy is not in use: see \(command: .listVolumes)" }
         guard !items.isEmpty else { return warnings }
         // All numbers have the same number of digits, so that the parts' names sort in order.
         var number = 100_000_000

@@ -5,6 +5,7 @@ package import Logging
 internal import NodeConfiguration
 internal import Reporting
 internal import Settings
+internal import Supervision
 
 /// The administrator's kubeconfig on disk. Its path is configurable, so it may be a file that the user owns.
 package struct AdministratorFile: Sendable {

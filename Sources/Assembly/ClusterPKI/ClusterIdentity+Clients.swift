@@ -2,6 +2,7 @@ internal import Identity
 package import KubernetesClient
 internal import Linux
 package import Node
+internal import NodeConfiguration
 internal import NodeState
 internal import Reporting
 internal import Supervision

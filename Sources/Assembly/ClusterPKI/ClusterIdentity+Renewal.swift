@@ -3,6 +3,7 @@ internal import Identity
 internal import KubernetesClient
 internal import Logging
 internal import Node
+internal import NodeConfiguration
 internal import NodeState
 internal import Transport
 

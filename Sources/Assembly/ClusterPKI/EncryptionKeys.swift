@@ -61,7 +61,7 @@ package enum EncryptionKeys {
     /// Makes a file with a new key where there is none.
     package static func make(_ path: String) throws {
         guard try KeyFile.read(path) == nil else {
-            throw BootstrapError(.badOption, "\(path) already exists: `martlet secrets rotate` adds a new key to it")
+            throw BootstrapError(.badOption, "\(path) already exists: \(command: .rotateSecrets) adds a new key to it")
         }
         try Self.write(EncryptionFile.initial(secret: Self.secret()), to: path)
     }

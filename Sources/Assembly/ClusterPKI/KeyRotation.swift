@@ -72,7 +72,7 @@ package struct KeyRotation: Sendable {
     package init(_ options: ClusterOptions) throws {
         guard options.isMultiNode else {
             let isNamed = NamedClusterRecord.current != nil
-            let steps = isNamed ? "`martlet up --nodes 1` makes" : "`martlet stop` and `martlet init` make"
+            let steps = isNamed ? "\(command: .up(.oneNode)) makes" : "\(command: .stop()) and `martlet init` make"
             let remedy = "\(steps) it one, with all its objects"
             throw BootstrapError(.badOption, "this needs a cluster of `martlet init`: \(remedy)")
         }

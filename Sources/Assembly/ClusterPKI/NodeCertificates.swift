@@ -1,4 +1,5 @@
 internal import Core
+internal import DesiredObjects
 internal import Identity
 internal import KubernetesClient
 internal import Linux
@@ -69,7 +70,7 @@ package struct NodeCertificates {
             if !found.isEmpty { return found }
             throw BootstrapError(
                 .badOption,
-                "there is no certificate \(name): see `martlet certs check-expiration`"
+                "there is no certificate \(name): see \(command: .listCertificates)"
             )
         }
         // This throws if the CA keys are missing, in which case `prepare` would create a new CA.
@@ -84,8 +85,8 @@ package struct NodeCertificates {
     }
 
     /// Uploads the shared keys for two hours, encrypted with the certificate key, or with a random one for nil.
-    /// - Returns: the command with which a further control plane joins.
-    package func upload(key certificateKey: String?, logger: Logger) async throws -> String {
+    /// - Returns: the arguments of `martlet` with which a further control plane joins.
+    package func upload(key certificateKey: String?, logger: Logger) async throws -> [String] {
         let options = self.options
         let keys = try SharedKeys(directory: ClusterLayout(options).pki)
         let key = try certificateKey.map(CertificateKey.parse) ?? CertificateKey()
@@ -98,7 +99,7 @@ package struct NodeCertificates {
             try await client.create(record.secret)
             return try await ClusterInfo.joinCommand(for: record, client)
         }
-        return "\(command) \(UploadedCertificates.joinFlags(key))"
+        return command + UploadedCertificates.joinFlags(key)
     }
 }
 

@@ -3,6 +3,7 @@ internal import Documents
 package import Identity
 package import KubernetesAPI
 internal import Linux
+internal import Node
 internal import NodeState
 internal import Reporting
 

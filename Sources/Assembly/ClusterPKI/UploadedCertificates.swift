@@ -1,3 +1,4 @@
+internal import DesiredObjects
 package import Identity
 internal import KubernetesAPI
 package import KubernetesClient
@@ -35,7 +36,7 @@ package enum UploadedCertificates {
 
     package static func download(sealedWith key: CertificateKey, _ client: KubernetesClient) async throws -> SharedKeys
     {
-        let remedy = "run `martlet certs upload` on a control plane, and the command that it prints here"
+        let remedy = "run \(command: .uploadCertificates) on a control plane, and the command that it prints here"
         do {
             let data = try await client.get(CoreV1.Secret.self, namespace: Self.namespace, name: Self.secretName).data
             if let keys = SharedKeys({ data[Self.dataKey($0)].flatMap(key.open) }) { return keys }
@@ -54,7 +55,9 @@ package enum UploadedCertificates {
     }
 
     /// The flags that turn a worker's join command into a control plane's.
-    package static func joinFlags(_ key: CertificateKey) -> String { "--control-plane --certificate-key \(key.text)" }
+    package static func joinFlags(_ key: CertificateKey) -> [String] {
+        ["--control-plane", "--certificate-key", key.text]
+    }
 
     private static func dataKey(_ name: String) -> String { name.replacing("/", with: "-") }
 }
@@ -65,7 +68,7 @@ extension CertificateKey {
         if let key = CertificateKey(text) { return key }
         throw BootstrapError(
             .badOption,
-            "a certificate key has 64 hexadecimal digits: `martlet certs upload` prints one"
+            "a certificate key has 64 hexadecimal digits: \(command: .uploadCertificates) prints one"
         )
     }
 }

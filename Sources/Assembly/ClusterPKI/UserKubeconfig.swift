@@ -8,6 +8,7 @@ package import NodeConfiguration
 package import NodeState
 internal import Reporting
 internal import Settings
+internal import Supervision
 
 /// The kubeconfig of a person who runs `martlet`, to which the cluster is added as a context such as `martlet-local`.
 ///

@@ -37,6 +37,6 @@ extension LocalNode {
     /// The finding for a machine that gave no report.
     func silence(_ error: any Error) -> Finding {
         let what = self.holder == nil ? "is off" : "gave no report: \(error)"
-        return Finding(.machineOff, "\(self.name) \(what)", steps: [.run("martlet node start \(self.name)")])
+        return Finding(.machineOff, "\(self.name) \(what)", steps: [.run(.startNode(self.name))])
     }
 }

@@ -73,7 +73,9 @@ package struct VolumeList: Encodable {
         let strays = self.straySnapshots.map { "  \($0)" }
         return table + (commands.isEmpty ? [] : ["", "To give a claim the data of another copy:"] + commands)
             + (strays.isEmpty ? [] : ["", "Snapshots that no VolumeSnapshotContent names:"] + strays)
-            + self.silentNodes.map { "Warning: \($0) does not answer, so its copies are not in this list." }
+            + self.silentNodes.map {
+                ConsoleEvent(.warning, "\($0) does not answer, so its copies are not in this list.").line
+            }
     }
 
     private static func size(_ bytes: Int64) -> String {

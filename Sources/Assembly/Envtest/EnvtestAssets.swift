@@ -24,7 +24,7 @@ package enum EnvtestAssets {
         }
         try Files.makeDirectories(folder)
         for (name, arguments) in commands {
-            let words = ([program] + arguments).map(RemedyStep.quoted).joined(separator: " ")
+            let words = ([program] + arguments).map(SuggestedCommand.quoted).joined(separator: " ")
             // Before each start, envtest searches a server's help for flags that Martlet does not have.
             let help = "[ \"$1\" != --help ] || { echo 'See martlet \(arguments[0]) --help.'; exit; }\n"
             let script = "\(Self.head)\(name == "kubectl" ? "" : help)exec \(words) \"$@\"\n"

@@ -4,6 +4,7 @@ package import KubernetesAPI
 package import KubernetesClient
 package import Logging
 internal import Scheduler
+internal import Supervision
 
 /// The parts of a cluster that a test's API server can have beside it: the controllers, the scheduler, and nodes on
 /// which no container runs.

@@ -38,7 +38,7 @@ extension ClusterOptions {
 extension BootstrapError {
     /// The next step for a control plane whose cluster is served by others.
     package static let joiningAdvice =
-        "To join it, run `martlet stop` here, and the line that `martlet certs upload` prints there"
+        "To join it, run \(command: .stop()) here, and the line that \(command: .uploadCertificates) prints there"
 
     /// Returns the error of a command that would make a second cluster beside one that is running.
     package static func rival(runningAt place: String, advice: String) -> BootstrapError {

@@ -6,6 +6,7 @@ package import Logging
 package import NodeConfiguration
 internal import NodeState
 package import Store
+internal import Supervision
 
 /// Turns clients away from a control plane whose disk is full, as long as another one can serve them. It gives up its
 /// place in the Service `kubernetes` and the store's leadership, and with that the virtual IP.

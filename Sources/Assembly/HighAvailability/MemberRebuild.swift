@@ -3,6 +3,7 @@ internal import Core
 internal import Linux
 package import Logging
 internal import Node
+internal import NodeConfiguration
 internal import NodeState
 package import Store
 internal import Supervision

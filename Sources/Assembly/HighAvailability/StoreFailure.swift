@@ -1,9 +1,11 @@
 internal import ClusterPKI
 package import Logging
+internal import Node
 package import NodeConfiguration
 internal import NodeState
 package import Reporting
 internal import Store
+internal import Supervision
 
 /// A reason why a control plane cannot go on with the store that it has.
 package enum StoreFailure: Error, Codable, Hashable {
@@ -74,7 +76,7 @@ package enum StoreFailure: Error, Codable, Hashable {
             return Finding(
                 .storeSuperseded,
                 "this control plane stands down, since its cluster has a newer store\(name.map { " on \($0)" } ?? "")",
-                cause: "a backup was restored there, or `martlet recover` was run, while this one was away",
+                cause: "a backup was restored there, or \(command: .recover) was run, while this one was away",
                 steps: remedies.rejoin(through: name)
             )
         }

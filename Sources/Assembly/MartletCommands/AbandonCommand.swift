@@ -24,8 +24,8 @@ struct AbandonCommand: AsyncParsableCommand {
         let wasHalfway = journal.isHalfway
         let names = try await journal.abandon(tidy: NodeRestore.discardUnpackedFiles).map(\.name)
         guard !names.isEmpty else { return Console().line("No operation is unfinished in \(self.node.dataDir).") }
-        let next = "`martlet status` says whether the node needs anything"
+        let next = "\(command: .status) says whether the node needs anything"
         Console().line("Abandoned \(names.joined(separator: " and ")). Nothing was undone: \(next).")
-        if wasHalfway { Console().line("Warning: \(OperationEntry.mixture).") }
+        if wasHalfway { Console().warning("\(OperationEntry.mixture).") }
     }
 }

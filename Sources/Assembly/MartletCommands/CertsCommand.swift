@@ -83,7 +83,7 @@ struct CertsCommand: AsyncParsableCommand {
 
         func run() async throws {
             let options = try self.node.nodeOptions()
-            let renewal = NamedClusterRecord.current == nil ? "" : " `martlet up` renews your own context."
+            let renewal = NamedClusterRecord.current == nil ? "" : " \(command: .up()) renews your own context."
             try await CertsCommand.rotate(.clusterAuthority, of: options) { stage in
                 switch stage {
                 case .trust:
@@ -160,7 +160,8 @@ struct CertsCommand: AsyncParsableCommand {
 
         func run() async throws {
             let certificates = NodeCertificates(try self.node.nodeOptions())
-            Console().line(try await certificates.upload(key: self.certificateKey, logger: self.logging.logger()))
+            let join = try await certificates.upload(key: self.certificateKey, logger: self.logging.logger())
+            Console().emit(ConsoleEvent(command: join))
         }
     }
 }

@@ -84,7 +84,7 @@ struct ConfigCommand: AsyncParsableCommand {
             let translation = try K3sConfiguration(paths: self.files)
             Console().line(translation.text)
             for key in translation.untranslated {
-                Console(standardError: true).line("Warning: \(key) has no counterpart")
+                Console(standardError: true).warning("\(key) has no counterpart")
             }
         }
     }

@@ -1,5 +1,6 @@
 internal import ArgumentParser
 internal import Hosting
+internal import NodeConfiguration
 internal import Reporting
 internal import Settings
 internal import Supervision

@@ -1,5 +1,7 @@
 internal import ArgumentParser
+internal import ClusterPKI
 internal import Core
+internal import DesiredObjects
 internal import Identity
 internal import Lifecycle
 internal import NodeConfiguration

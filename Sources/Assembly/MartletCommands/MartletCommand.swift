@@ -5,6 +5,7 @@ internal import Logging
 internal import Logs
 internal import NodeState
 internal import Reporting
+internal import Settings
 internal import Supervision
 
 /// `martlet`: Kubernetes in one binary.
@@ -61,16 +62,22 @@ package struct MartletCommand: AsyncParsableCommand {
         ]
     )
 
+    /// The subcommands that work only on the machine's own node.
+    private static let machineOnly = [
+        "init", "install", "join", "leave", "migrate", "move-store", "recover", "token", "uninstall",
+    ]
+
     /// Made by the argument parser.
     package init() {}
 
     /// Runs the command line and exits. The commands that fork run before the process has a second thread.
     package static func start() -> Never {
         CurrentProcess.limitFreedMemory()
+        EventStream.takeRequest()
         LoggingSystem.bootstrap { LogSink().logger(component: $0).handler }
         do {
             let words = try Self.enterCluster(Array(CommandLine.arguments.dropFirst()))
-            SuggestedCommands.current = SuggestedCommands(cluster: NamedClusterRecord.current?.name)
+            ChosenCluster.name = NamedClusterRecord.current?.name
             guard Self.forks(words) else { AsyncMain.run { await Self.run(words) } }
             var command = try Self.parseAsRoot(words)
             try command.run()
@@ -120,7 +127,7 @@ package struct MartletCommand: AsyncParsableCommand {
             try IsolatedCluster(cluster, for: purpose).enter()
         } else {
             if purpose != .create, !namesDirectory, let note = IsolatedCluster.missingChoice {
-                Console(standardError: true).line("Note: \(note)")
+                Console(standardError: true).note("\(note)")
             }
             try IsolatedCluster(for: purpose)?.enter()
         }
@@ -129,7 +136,7 @@ package struct MartletCommand: AsyncParsableCommand {
 
     /// Throws for a command that would act on the machine's own node although a named cluster was chosen.
     private static func checkNoClusterIsIgnored(by words: [String]) throws {
-        guard let name = words.first, SuggestedCommands.machineOnly.contains(name) else { return }
+        guard let name = words.first, Self.machineOnly.contains(name) else { return }
         let choice = try ClusterChoice(words)
         guard let cluster = choice.name else { return }
         let step = choice.flagValue == nil ? "unset \(NamedCluster.variable)" : "leave out --cluster"
@@ -152,6 +159,8 @@ package struct MartletCommand: AsyncParsableCommand {
     }
 
     private static func fail(_ error: any Error) -> Never {
-        Self.exit(withError: (error as? ExitStatus).map { ExitCode($0.code) } ?? error)
+        // The argument parser has its own ways to end, with help or with the usage.
+        guard Self.exitCode(for: error) == .failure, !(error is ExitCode) else { Self.exit(withError: error) }
+        ExitStatus.exit(with: error)
     }
 }

@@ -1,5 +1,6 @@
 internal import ArgumentParser
 internal import ClusterPKI
+internal import NodeConfiguration
 internal import NodeState
 internal import Reporting
 

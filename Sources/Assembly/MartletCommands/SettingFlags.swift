@@ -157,7 +157,10 @@ struct NodeFlags: ParsableArguments {
 
     func validate() throws {
         guard self.config == "" else { return }
-        throw BootstrapError(.badOption, "--config is empty; `martlet config unset config` goes back to the default")
+        throw BootstrapError(
+            .badOption,
+            "--config is empty; \(command: .unsetConfig(key: "config")) goes back to the default"
+        )
     }
 
     /// Returns kubeadm's configuration file, if `--config` names one.

@@ -1,6 +1,8 @@
 internal import ArgumentParser
+internal import ClusterPKI
 internal import Controllers
 internal import Core
+internal import DesiredObjects
 internal import Identity
 internal import KubernetesAPI
 internal import KubernetesClient
@@ -27,14 +29,15 @@ struct TokenCommand: AsyncParsableCommand {
                 ?? NodeSettings.defaults.kubeconfig
         }
 
+        func withClient<Value: Sendable>(_ body: @escaping @Sendable (KubernetesClient) async throws -> Value)
+            async throws -> Value
+        {
+            try await KubernetesClient.with(kubeconfig: self.kubeconfig, logger: self.logging.logger(), body)
+        }
+
         /// Prints the lines that `body` returns.
         func report(_ body: @escaping @Sendable (KubernetesClient) async throws -> [String]) async throws {
-            let lines = try await KubernetesClient.with(
-                kubeconfig: self.kubeconfig,
-                logger: self.logging.logger(),
-                body
-            )
-            for line in lines { Console().line(line) }
+            try await self.withClient(body).forEach(Console().line)
         }
     }
 
@@ -57,14 +60,14 @@ struct TokenCommand: AsyncParsableCommand {
                 }
                 record.extraGroups.append(CertificateApprovalController.rejoinGroup(ofNode: name))
             }
-            let nameFlag = self.nodeName.map { " --node-name \($0)" } ?? ""
-            try await self.connection.report { [record, printsCommand = self.printJoinCommand] client in
+            let join = try await self.connection.withClient { [record] client in
                 // If nobody can join the cluster, the command fails before it creates a token.
                 _ = try await ClusterInfo(client)
                 try await client.create(record.secret)
-                let command = try await ClusterInfo.joinCommand(for: record, client)
-                return [printsCommand ? command + nameFlag : record.token.text]
+                return try await ClusterInfo.joinCommand(for: record, client)
             }
+            guard self.printJoinCommand else { return Console().line(record.token.text) }
+            Console().emit(ConsoleEvent(command: join + (self.nodeName.map { ["--node-name", $0] } ?? [])))
         }
     }
 

@@ -2,6 +2,7 @@ internal import ArgumentParser
 internal import Hosting
 internal import Node
 internal import NodeConfiguration
+internal import Reporting
 internal import Supervision
 
 /// `martlet uninstall`: returns the machine to its state before `martlet install`.
@@ -22,7 +23,7 @@ struct UninstallCommand: AsyncParsableCommand {
     }
 
     func run() async throws {
-        try HostRequirements.check(otherwise: "`martlet reset` removes your own cluster; then delete the program")
+        try HostRequirements.check(otherwise: "\(command: .reset) removes your own cluster; then delete the program")
         let options = try ClusterOptions(dataDirectory: SettingsFile.dataDirectory)
         try await Installer.using(options, logger: self.logging.logger()) { installer in
             try await NodeOperation.run(self.keepCluster ? .stop : .reset, in: options.dataDirectory) { operation in

@@ -55,7 +55,9 @@ extension UpCommand {
     }
 
     private func start(_ options: ClusterOptions, _ configuration: ClusterConfiguration, logger: Logger) throws {
-        let report = try self.readyDescriptor.map { try Descriptor(inherited: $0, flag: "--ready-descriptor") }
+        let report = try self.readyDescriptor.map {
+            StartChannel(try Descriptor(inherited: $0, flag: "--ready-descriptor"))
+        }
         let lock = try self.lockDescriptor.map {
             try ProcessLock(inherited: Descriptor(inherited: $0, flag: "--lock-descriptor"))
         }
@@ -96,12 +98,13 @@ extension UpCommand {
                     try await unit.takeOver(console: console, logger: logger)
                 }
             }
-            if hasSample { try await SampleWorkload(options: options, console: console, logger: logger).run() }
+            guard hasSample else { return }
+            try await SampleWorkload(options: options, console: console.about(.sample), logger: logger).run()
         }
         if self.detach { AsyncMain.run(prepare) }
         if !self.preflightDone { try ForkedProcess.run(prepare) }
         if let holder, ProcessLock.holder(path: layout.pidFile) == holder { return }
-        let log = NodeLog(options).open(level: logger.logLevel)
+        let log = NodeLog(options).open(level: logger.logLevel, starter: report)
         try ForegroundCluster(
             options: options,
             configuration: configuration,

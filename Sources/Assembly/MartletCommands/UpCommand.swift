@@ -34,7 +34,7 @@ struct UpCommand: ParsableCommand {
     @Flag(help: "Go on as the store's only member, and discard everything after damage in its log.")
     var forceNewCluster = false
 
-    /// The file descriptor on which a detached cluster reports readiness: see `ReadyReport`.
+    /// The file descriptor on which a detached cluster reports readiness: see `StartChannel`.
     @Option(help: .hidden)
     var readyDescriptor: Int32?
 

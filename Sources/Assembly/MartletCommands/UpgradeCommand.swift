@@ -2,7 +2,10 @@ internal import ArgumentParser
 internal import Core
 internal import Hosting
 internal import Lifecycle
+internal import Linux
 internal import Node
+internal import NodeConfiguration
+internal import NodeState
 internal import Reporting
 internal import Upgrade
 
@@ -82,10 +85,10 @@ struct UpgradeCommand: AsyncParsableCommand {
             if self.target.allNodes { return try await self.target.run(self.target.request, as: nil) }
             let upgrade = try await self.target.checked(Console())
             guard try await !upgrade.keepsVersion() else {
-                let effect = "`martlet upgrade apply` would only restart it with \(upgrade.program)"
+                let effect = "\(command: .upgrade()) would only restart it with \(upgrade.program)"
                 return Console().line("This node runs that version already: \(effect).")
             }
-            Console().line("The upgrade is possible: `martlet upgrade apply` carries it out.")
+            Console().line("The upgrade is possible: \(command: .upgrade()) carries it out.")
         }
     }
 
@@ -143,7 +146,7 @@ struct UpgradeCommand: AsyncParsableCommand {
                 try await upgrade.apply(timeout: request.timeout, as: operation, console: console)
                 program = upgrade.program
             }
-            console.line("Upgraded. After a reboot, \(program) is the program to run `martlet up` with.")
+            console.line("Upgraded. After a reboot, \(program) is the program to run \(command: .up()) with.")
         }
     }
 
@@ -159,7 +162,9 @@ struct UpgradeCommand: AsyncParsableCommand {
         @OptionGroup var logging: LoggingFlags
 
         func run() async throws {
-            try await UpgradeStepRunner(self.node.options(), digest: self.digest, logger: self.logging.logger())
+            let options = try self.node.options()
+            defer { try? Files.remove(UpgradeDirectory(ClusterLayout(options)).unfinishedMarker) }
+            try await UpgradeStepRunner(options, digest: self.digest, logger: self.logging.logger())
                 .take(
                     self.step,
                     timeout: .seconds(self.timeoutSeconds),

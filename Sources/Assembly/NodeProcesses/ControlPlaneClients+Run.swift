@@ -9,7 +9,10 @@ internal import KubernetesAPI
 internal import KubernetesClient
 internal import Logging
 internal import Node
+internal import NodeConfiguration
+internal import NodeState
 internal import Scheduler
+internal import Supervision
 internal import Transport
 
 extension ControlPlaneClients {

@@ -7,7 +7,9 @@ internal import KubernetesClient
 internal import Linux
 internal import Logging
 internal import Logs
+internal import Node
 internal import NodeConfiguration
+internal import NodeState
 internal import Reporting
 internal import Store
 internal import Supervision

@@ -9,7 +9,10 @@ internal import KubernetesClient
 internal import Logging
 internal import Logs
 internal import Node
+internal import NodeConfiguration
+internal import NodeState
 internal import Store
+internal import Supervision
 
 extension ControlPlaneNode {
     /// Restores objects that were deleted or changed by hand, until the task is cancelled. Other state is restored

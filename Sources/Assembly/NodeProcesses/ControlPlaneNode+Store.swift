@@ -8,6 +8,7 @@ internal import NodeConfiguration
 internal import NodeState
 internal import Reporting
 internal import Store
+internal import Supervision
 internal import Synchronization
 internal import Transport
 
@@ -227,7 +228,7 @@ extension ControlPlaneNode {
                     let remedy =
                         "start the other control planes, and open port \(self.options.store.peerPort) on all of them; "
                         + "if one has a new address or has not finished its join, stop it and join it anew; if they "
-                        + "are lost for good, run `martlet recover`"
+                        + "are lost for good, run \(command: .recover)"
                     self.logger.warning("waiting for a quorum: \(remedy)", metadata: [LogKey.error: "\(error)"])
                 }
                 try await self.clock.sleep(for: Self.voterPollInterval)

@@ -1,6 +1,7 @@
 internal import Backup
 internal import ClusterPKI
 internal import Core
+internal import DesiredObjects
 internal import HighAvailability
 internal import Identity
 internal import Kubelet

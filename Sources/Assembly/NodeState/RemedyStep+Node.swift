@@ -1,9 +1,15 @@
 package import Reporting
 
+extension SuggestedCommand {
+    /// Returns the command as a shell reads it, for the node of a data directory.
+    package func line(forNodeIn dataDirectory: String) -> String {
+        self.line(in: dataDirectory == ClusterLayout.defaultDataDirectory ? nil : dataDirectory)
+    }
+}
+
 extension RemedyStep {
-    /// Returns the step that runs a subcommand of `martlet` for the node of a data directory.
-    package static func martlet(_ arguments: String, in dataDirectory: String) -> Self {
-        guard dataDirectory != ClusterLayout.defaultDataDirectory else { return .run("martlet \(arguments)") }
-        return .run("martlet \(arguments) --data-dir \(Self.quoted(dataDirectory))")
+    /// Returns the step that runs a command for the node of a data directory.
+    package static func martlet(_ command: SuggestedCommand, in dataDirectory: String) -> Self {
+        .run(command.line(forNodeIn: dataDirectory))
     }
 }

@@ -67,7 +67,7 @@ package struct ClusterUpgrade {
             guard !targets.isEmpty else { return upgrade.console.line("No node changes.") }
             guard let operation else {
                 return upgrade.console.line(
-                    "The upgrade is possible: `martlet upgrade apply --all-nodes` carries it out."
+                    "The upgrade is possible: \(command: .upgrade(allNodes: true)) carries it out."
                 )
             }
             try await withCleanup({ await upgrade.tidy(targets) }) {
@@ -233,7 +233,10 @@ package struct ClusterUpgrade {
         // The answer may be lost in the very restart that it announces.
         do { _ = try await self.ask(target.name, to: "POST", path) } catch { requestError = error }
         var state = try await self.poll(until: [.idle, .awaitingConfirmation]) { try await self.ask(target.name) }
-        if let requestError, state.activity == .idle { state.report.append("Error: \(requestError)") }
+        if let requestError, state.activity == .idle {
+            state.report.append(ConsoleEvent(.failure, "\(requestError)").line)
+            state.wasInterrupted = nil
+        }
         return state
     }
 
@@ -270,8 +273,7 @@ package struct ClusterUpgrade {
     }
 
     private static func failure(_ state: ProgramState) -> BootstrapError {
-        let hasEnded = state.report.contains { $0.hasPrefix("Error: ") }
-        let lead = hasEnded ? "it reports" : "it was interrupted, as by a reboot, after"
+        let lead = state.wasInterrupted == true ? "it was interrupted, as by a reboot, after" : "it reports"
         return BootstrapError(.process, "\(lead):" + state.report.map { "\n    \($0)" }.joined())
     }
 }

@@ -20,7 +20,7 @@ package struct LocalUpgrade {
         let nodes = cluster.nodes.filter(\.isSetUp)
         let links = try? HostLinks()
         if let node = nodes.first(where: { !$0.isServing(links) }) {
-            throw BootstrapError(.notReady, "\(node.name) is not running: `martlet up` starts all nodes")
+            throw BootstrapError(.notReady, "\(node.name) is not running: \(command: .up()) starts all nodes")
         }
         let path = program ?? Program.ownPath
         self.program = try Descriptor(path: path, .readOnly).path ?? path
@@ -35,7 +35,7 @@ package struct LocalUpgrade {
     package func plan(console: Console) async throws {
         console.line("The nodes go in this order: \(self.nodes.map(\.name).joined(separator: ", ")).")
         guard let first = self.nodes.first else { return }
-        console.line(String(try await first.martlet(self.arguments("plan", on: first)).dropLast()))
+        try await first.martlet(self.arguments("plan", on: first)).forEach(console.emit)
     }
 
     /// Upgrades all nodes, and ends at the first that fails, which goes back to its program.
@@ -65,7 +65,7 @@ package struct LocalUpgrade {
             do {
                 try await LocalClusterReconciler.start(for: self.cluster, program: self.program, console: console)
             } catch {
-                console.line("Warning: this program goes on publishing the ports, since the new one failed: \(error)")
+                console.warning("this program goes on publishing the ports, since the new one failed: \(error)")
                 try await LocalClusterReconciler.start(for: self.cluster, console: console)
             }
         }

@@ -30,7 +30,10 @@ package struct NodeUpgrade {
     /// Prepares the upgrade of a running node to a program, or to this one for nil. Throws if no node is running.
     package init(_ options: ClusterOptions, to program: String?, logger: Logger) throws {
         guard let process = ProcessLock.holder(path: ClusterLayout(options).pidFile) else {
-            throw BootstrapError(.notReady, "the node is not running: start it with `martlet up` of the new program")
+            throw BootstrapError(
+                .notReady,
+                "the node is not running: start it with \(command: .up()) of the new program"
+            )
         }
         let path = program ?? Program.ownPath
         self.program = try Descriptor(path: path, .readOnly).path ?? path
@@ -46,7 +49,7 @@ package struct NodeUpgrade {
         do {
             try await options.startInBackground(console: Console(), logger: logger)
         } catch {
-            throw BootstrapError(.process, "\(error)\nTo go back, run `martlet up --detach` with the former program")
+            throw BootstrapError(.process, "\(error)\nTo go back, run \(command: .up(.detach)) with the former program")
         }
     }
 

@@ -73,9 +73,14 @@ struct RoamingDecisionTests {
 
     @Test func aStartIsAwaitedWhileItMakesProgress() {
         var progress = StartProgress(now: self.begin)
-        progress.read("  … store                        is taking long", now: self.begin + .seconds(30))
-        progress.read("  ✓ store                        100.0 s", now: self.begin + .seconds(100))
-        progress.read("  … pod CIDR                     is taking long", now: self.begin + .seconds(130))
+        let steps: [(ConsoleEvent.Kind, String, Int)] = [
+            (.stepSlow, "store", 30), (.stepDone, "store", 100), (.stepSlow, "pod CIDR", 130),
+        ]
+        for (kind, name, second) in steps {
+            var event = ConsoleEvent(kind, "")
+            event.step = name
+            progress.read(event, now: self.begin + .seconds(second))
+        }
         #expect(progress.awaited == "the step \"pod CIDR\"")
         for (second, isBusy, isStuck) in [
             (219, false, false), (220, false, true), (899, true, false), (900, true, true),

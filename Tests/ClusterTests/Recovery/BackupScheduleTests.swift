@@ -46,6 +46,11 @@ struct BackupScheduleTests {
         try series.prune(keeping: 1)
     }
 
+    /// Returns the shell command with which a stand-in for `martlet backup` reports an event.
+    private static func echo(_ event: ConsoleEvent) -> String {
+        "echo '\(String(decoding: event.encoded.dropLast(), as: UTF8.self))'"
+    }
+
     private func files() throws -> [(seconds: Int64, name: String)] {
         BackupSchedule.backups(among: try Files.names(in: self.directory), node: "w")
     }
@@ -133,15 +138,16 @@ struct BackupScheduleTests {
 
     @Test func aFailingBackupNeedsAttentionUntilOneSucceeds() async throws {
         let full = "write: No space left on device (errno 28)"
-        let findings = try await self.pass(martlet: "seq 9 >&2; echo 'Error: \(full)' >&2; exit 1")
+        let event = ConsoleEvent(.failure, full, about: .fullDisk)
+        let findings = try await self.pass(martlet: "seq 9 >&2; \(Self.echo(event)); exit 1")
         #expect(findings.map(\.kind) == [.backupFailed] && findings.first?.cause == full)
         #expect(findings.first?.steps == [RemedyStep(action: .freeSpace, path: self.directory)])
         #expect(try await self.pass() == [])
     }
 
     @Test func aBackupThatLacksAVolumeNeedsAttentionUntilOneHasIt() async throws {
-        let warning = "Warning: the volume a is not in it: \(BackupSchedule.lostVolumeSuffix)"
-        #expect(try await self.pass(martlet: "echo '\(warning)'").map(\.kind) == [.backupIncomplete])
+        let warning = ConsoleEvent(.warning, "the volume a is not in it", about: .missingVolume)
+        #expect(try await self.pass(martlet: Self.echo(warning)).map(\.kind) == [.backupIncomplete])
         #expect(try await self.pass() == [])
     }
 

@@ -169,15 +169,18 @@ final class BackupTests {
             ]
         )
         #expect(
-            ManualBackup.omissions(among: volumes, saved: ["old": ["fine": 1]]) == [
-                "the volumes of the node worker are not in it: run `martlet backup --volumes` there, too",
+            ManualBackup.omissions(among: volumes, saved: ["old": ["fine": 1]]).map(\.text) == [
+                "the volumes of the node worker are not in it: run `martlet backup DIRECTORY --volumes` there, too",
                 "the volume lost is not in it: its node had no data for it",
             ]
+        )
+        #expect(
+            ManualBackup.omissions(among: volumes, saved: ["old": ["fine": 1]]).map(\.topic) == [nil, .missingVolume]
         )
         var recovered = volumes[0]
         recovered.metadata.annotations[VolumeBinding.generationKey] = "2"
         #expect(
-            ManualBackup.omissions(among: [recovered], saved: ["old": ["fine": 1]]) == [
+            ManualBackup.omissions(among: [recovered], saved: ["old": ["fine": 1]]).map(\.text) == [
                 "it has only an outdated copy of the volume fine: see `martlet status`"
             ]
         )

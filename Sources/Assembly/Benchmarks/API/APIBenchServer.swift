@@ -3,6 +3,7 @@ internal import Core
 internal import KubernetesClient
 internal import Linux
 internal import Logging
+internal import Node
 internal import NodeConfiguration
 internal import NodeState
 internal import Transport

@@ -1,6 +1,7 @@
 internal import ArgumentParser
 internal import Glibc
 internal import Linux
+internal import Reporting
 internal import Supervision
 
 /// `martlet-bench node`: how fast pods start and what they cost. Nothing else should run, since all CPU time of the

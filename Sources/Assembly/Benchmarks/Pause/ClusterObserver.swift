@@ -3,6 +3,7 @@ internal import KubernetesAPI
 internal import KubernetesClient
 internal import Linux
 internal import NIOCore
+internal import NodeConfiguration
 internal import Transport
 
 /// Observes a benchmark's cluster as its users do: it sends each Service a suitable request, and lists the pods.

@@ -3,6 +3,7 @@ internal import Documents
 internal import KubernetesAPI
 internal import KubernetesClient
 internal import Logging
+internal import Supervision
 internal import Synchronization
 
 /// Makes a kubelet's regular requests, as its node's user and on a connection of its own, but runs nothing.

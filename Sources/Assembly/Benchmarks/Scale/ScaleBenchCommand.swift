@@ -4,6 +4,7 @@ internal import Identity
 internal import KubernetesClient
 internal import Linux
 internal import Logging
+internal import Supervision
 internal import Transport
 
 /// `martlet-bench scale`: the costs and latencies of a whole control plane at Kubernetes' published limits.

@@ -3,6 +3,7 @@ internal import Identity
 internal import KubernetesAPI
 internal import KubernetesClient
 internal import Logging
+internal import Supervision
 
 /// Nodes that exist only in an API server, in ten zones, and a namespace for pods on them.
 struct HollowCluster: Sendable {

@@ -5,6 +5,7 @@ internal import Logging
 internal import Logs
 internal import Reporting
 internal import Runtime
+internal import Supervision
 
 /// Applies the manifests of a control plane's directory, keeps them applied, and prunes the objects that leave it.
 ///

@@ -60,7 +60,7 @@ struct CanaryPods: Sendable {
     }
 
     private static func failure(_ error: any Error) -> CheckResult {
-        let remedy = "fix what `martlet status` names; an admission policy must allow namespaces of martlet.io/check"
+        let remedy = "fix what \(command: .status) names; an admission policy must allow namespaces of martlet.io/check"
         return CheckResult(
             "pods",
             finding: Finding(.checkFailed, "the check's pods did not start", cause: "\(error)", remedy: remedy)
@@ -96,7 +96,7 @@ struct CanaryPods: Sendable {
         let service = (IPAddress(self.options.apiServiceAddress), 443)
         let checks = try await self.checks(from: pods[0], to: pods[1], service: service, remotes: nil, targets)
         return [container] + checks + [
-            CheckResult("other nodes, volume", skipped: "`martlet check` on a control plane tries these")
+            CheckResult("other nodes, volume", skipped: "\(command: .check) on a control plane tries these")
         ]
     }
 
@@ -179,7 +179,7 @@ struct CanaryPods: Sendable {
                     .checkFailed,
                     "no pod starts on \(name)",
                     cause: "\(error)",
-                    remedy: "run `martlet check` on \(name)"
+                    remedy: "run \(command: .check) on \(name)"
                 )
             )
         }
@@ -209,7 +209,7 @@ struct CanaryPods: Sendable {
             }
             return CheckResult("volume", "StorageClass \(className)", finding: nil)
         } catch {
-            let remedy = "see `df \(self.node.layout.volumes)` and `martlet logs local-volumes`"
+            let remedy = "see `df \(self.node.layout.volumes)` and \(command: .logs("local-volumes"))"
             return CheckResult(
                 "volume",
                 finding: Finding(.checkFailed, "a pod cannot use a new volume", cause: "\(error)", remedy: remedy)
@@ -238,7 +238,10 @@ struct CanaryPods: Sendable {
     }
 
     private func network(of name: String, in namespace: String) async throws -> PodNamespace {
-        let late = BootstrapError(.notReady, "the runtime has made no network for \(name): see `martlet logs kubelet`")
+        let late = BootstrapError(
+            .notReady,
+            "the runtime has made no network for \(name): see \(command: .logs("kubelet"))"
+        )
         return try await Self.clock.poll(every: .milliseconds(100), timeout: Self.startTime, throwing: late) {
             try await self.node.network(ofPod: name, namespace: namespace)
         }

@@ -40,7 +40,7 @@ struct ContainerCheck: Sendable {
             try await self.importImage()
             try await self.awaitSuccess(of: try await create(pod), in: namespace)
         } catch {
-            let remedy = "see `martlet logs runtime`"
+            let remedy = "see \(command: .logs("runtime"))"
             finding = Finding(.checkFailed, "no container starts on this node", cause: "\(error)", remedy: remedy)
         }
         let request = CRI.RemoveImageRequest { $0.image = CRI.ImageSpec { $0.image = self.image } }

@@ -25,8 +25,8 @@ struct NetworkCauses: Sendable {
             return self.finding(
                 what,
                 cause: "\(firewall) drops the pods' packets in its \(chain) chain, and --manage-firewall is false",
-                remedy: "accept the traffic of \(self.options.podRange) there, or: martlet stop; martlet up --detach "
-                    + "--manage-firewall true"
+                remedy: "accept the traffic of \(self.options.podRange) there, or run \(command: .stop()) and "
+                    + "\(command: .up(.manageFirewall))"
             )
         }
         let program = self.options.podRange.family == .ipv4 ? "iptables" : "ip6tables"
@@ -51,7 +51,7 @@ struct NetworkCauses: Sendable {
     func remote(_ node: String, at address: IPAddress, failure: String, isTunnelled: Bool, nodeAnswers: Bool) -> Finding
     {
         let what = "a pod cannot reach one on \(node), at \(address): \(failure)"
-        let there = "run `martlet check` on \(node)"
+        let there = "run \(command: .check) on \(node)"
         guard nodeAnswers else {
             return self.finding(what, cause: "this machine does not reach \(node) either", remedy: there)
         }
@@ -79,7 +79,7 @@ struct NetworkCauses: Sendable {
         return self.finding(
             what,
             cause: "the proxy's rules are missing or out of date, or those of another program take \(address) first",
-            remedy: "see `martlet logs proxy` and `nft list ruleset`"
+            remedy: "see \(command: .logs("proxy")) and `nft list ruleset`"
         )
     }
 
@@ -92,7 +92,9 @@ struct NetworkCauses: Sendable {
         return self.finding(
             what,
             cause: "a firewall drops UDP to port \(self.options.dns.port), or the Service kube-dns is broken",
-            remedy: "see `martlet logs dns`, `kubectl -n kube-system describe service kube-dns` and `nft list ruleset`"
+            remedy:
+                "see \(command: .logs("dns")), `kubectl -n kube-system describe service kube-dns` "
+                + "and `nft list ruleset`"
         )
     }
 

@@ -65,7 +65,7 @@ struct HostFacts: Codable, Sendable {
             )
         }
         for gap in self.firewallGaps where self.managesFirewalls {
-            let remedy = "see `martlet logs firewall`"
+            let remedy = "see \(command: .logs("firewall"))"
             findings.append(
                 Finding(.firewall, gap, cause: "the firewall was reloaded, or cannot be changed", remedy: remedy)
             )
@@ -120,7 +120,7 @@ struct HostFacts: Codable, Sendable {
         }
         guard disk.lacksInodes || disk.freeBytes < min(disk.capacityBytes / 20, 10 << 30) else { return nil }
         let state = disk.lacksInodes ? "has no inodes left" : disk.freeBytes < 1 << 20 ? "is full" : "is nearly full"
-        let advice = "free some space; `du -xhd1 \(disk.path)` and `martlet image list` show where it went"
+        let advice = "free some space; `du -xhd1 \(disk.path)` and \(command: .listImages) show where it went"
         return Finding(
             .diskFull,
             "the disk of \(disk.path) \(state): \(disk.freeBytes >> 20) MiB of \(disk.capacityBytes >> 20) are free",
@@ -162,7 +162,8 @@ extension HostFacts {
         self.firewallGaps = firewall?.gaps ?? []
         self.pathConflicts = options.hostPaths?.conflicts ?? []
         if self.uplink == nil {
-            let follows = "wait ten seconds, in which the node follows its machine; else see `martlet logs network`"
+            let follows =
+                "wait ten seconds, in which the node follows its machine; else see \(command: .logs("network"))"
             self.lostAddressRemedy = options.isNodeAddressFixed ? options.lostAddressRemedy : follows
         }
         if !options.hasExternalNetwork, options.ignoredChecks.isDisjoint(with: ["all", "addressranges"]),

@@ -34,7 +34,7 @@ extension NodeStatus {
     /// One finding for the loops that wait for the same thing. Without the API, nearly all of them do.
     private var loopFindings: [Finding] {
         guard self.apiFailure == nil else { return [] }
-        let restart = "run `martlet stop` and `martlet up --detach`, which leaves the pods running"
+        let restart = "run \(command: .stop()) and \(command: .up(.detach)), which leaves the pods running"
         let groups = Dictionary(grouping: (self.loops ?? []).filter(\.isStuck), by: \.blocker).values
         return groups.sorted { $0[0].name < $1[0].name }.map { loops in
             let names = loops.map(\.name).abridged
@@ -43,7 +43,7 @@ extension NodeStatus {
                 .loopStuck,
                 "\(names) \(loops.count == 1 ? "has" : "have") made no progress for \(age)",
                 cause: loops[0].blocker,
-                steps: [.wait("fix any other findings first, and see `martlet logs`; if it lasts, " + restart)]
+                steps: [.wait("fix any other findings first, and see \(command: .logs()); if it lasts, " + restart)]
             )
         }
     }
@@ -76,7 +76,7 @@ extension NodeStatus {
                     .componentUnhealthy,
                     "\(component.name) is unhealthy",
                     cause: $0,
-                    steps: [.wait("see `martlet logs`; " + restart)]
+                    steps: [.wait("see \(command: .logs()); " + restart)]
                 )
             }
         }
@@ -101,7 +101,7 @@ extension NodeStatus {
                     .apiUnavailable,
                     what,
                     cause: failure,
-                    steps: [.wait("fix the other findings first; then see `martlet logs`")]
+                    steps: [.wait("fix the other findings first; then see \(command: .logs())")]
                 )
             ]
         }
@@ -111,14 +111,14 @@ extension NodeStatus {
             let steps = self.remedies.rejoinAsWorker(trustsNewCA: true)
             return [Finding(.credentialsInvalid, "this node does not know the API's CA", cause: cause, steps: steps)]
         }
-        let remedy = "run `martlet status` on a control plane, and check that its firewall lets this machine in"
+        let remedy = "run \(command: .status) on a control plane, and check that its firewall lets this machine in"
         return [Finding(.apiUnavailable, what, cause: failure, steps: [.wait(remedy)])] + findings
     }
 
     private var deletionFindings: [Finding] {
         guard self.isNodeDeleted else { return [] }
-        let removal = self.remedies.isLocalNode ? "martlet node remove \(self.name)" : "martlet reset"
-        let cause = "it was deleted, or is not in a restored backup. If it is to stay away, run `\(removal)`"
+        let removal: SuggestedCommand = self.remedies.isLocalNode ? .removeNode(self.name) : .reset
+        let cause = "it was deleted, or is not in a restored backup. If it is to stay away, run \(command: removal)"
         return [
             Finding(.nodeDeleted, "the cluster has no Node \(self.name)", cause: cause, steps: self.remedies.restart)
         ]
@@ -134,7 +134,9 @@ extension NodeStatus {
                 cause:
                     "its request was denied or is pending, as it is for a name or address that another node has, "
                     + "or its file was lost in the last minute",
-                remedy: "`martlet logs kubelet` or `kubectl describe csr` says which; --node-ip chooses other addresses"
+                remedy:
+                    "\(command: .logs("kubelet")) or `kubectl describe csr` says which; "
+                    + "--node-ip chooses other addresses"
             )
         ]
     }
@@ -149,7 +151,7 @@ extension NodeStatus {
                 )
             }
             guard !node.isReady else { return pressures }
-            let steps = node.name == self.name ? [.wait("see `martlet logs kubelet`")] : Self.bringBack(node.name)
+            let steps = node.name == self.name ? [.wait("see \(command: .logs("kubelet"))")] : Self.bringBack(node.name)
             return [
                 Finding(.nodeNotReady, "the node \(node.name) is not ready", cause: node.message.nonEmpty, steps: steps)
             ]
@@ -228,7 +230,8 @@ extension NodeStatus {
 
     /// The steps that give this node new certificates.
     private var renewal: [RemedyStep] {
-        self.role == NodeRole.worker.rawValue ? self.remedies.rejoinAsWorker() : [self.remedies.martlet("certs renew")]
+        self.role == NodeRole.worker.rawValue
+            ? self.remedies.rejoinAsWorker() : [self.remedies.martlet(.renewCertificates)]
     }
 
     private var certificateFindings: [Finding] {
@@ -256,7 +259,7 @@ extension NodeStatus {
                     .crashed,
                     "a process crashed \(TextColumns.age(self.time - crash.time)) ago",
                     cause: crash.summary,
-                    remedy: "see \(crash.path); unless it was killed, please report it with `martlet support-bundle`"
+                    remedy: "see \(crash.path); unless it was killed, please report it with \(command: .supportBundle)"
                 )
             )
         }
@@ -266,7 +269,7 @@ extension NodeStatus {
         let what = "the scheduled backup is \(TextColumns.age(self.time &- due)) overdue"
         let cause = "its directory is full or cannot be written, or its key cannot be read"
         return findings + [
-            Finding(.backupOverdue, what, cause: cause, remedy: "`martlet backup DIRECTORY` shows the error")
+            Finding(.backupOverdue, what, cause: cause, remedy: "\(command: .backup()) shows the error")
         ]
     }
 }

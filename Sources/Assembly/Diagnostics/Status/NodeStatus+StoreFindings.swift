@@ -33,7 +33,7 @@ extension NodeStatus {
         // A silent learner looks like a voter, but the others keep their leader without it.
         guard silent.isEmpty || hasMajority || self.store.contains(where: \.knowsLeader) else {
             let recovery = [
-                self.remedies.martlet("recover"), .run("kubectl delete node \(names.joined(separator: " "))"),
+                self.remedies.martlet(.recover), .run("kubectl delete node \(names.joined(separator: " "))"),
             ]
             return [
                 Finding(
@@ -46,7 +46,7 @@ extension NodeStatus {
         }
         return self.store.compactMap { member in
             guard let failure = member.failure else { return nil }
-            let own = [RemedyStep.wait("wait while Martlet restarts it; `martlet logs` says what has happened")]
+            let own = [RemedyStep.wait("wait while Martlet restarts it; \(command: .logs()) says what has happened")]
             let steps = member.name == self.name ? own : Self.clockSteps(for: member) + Self.bringBack(member.name)
             return Finding(
                 .memberSilent,
@@ -65,7 +65,7 @@ extension NodeStatus {
 
     /// Returns the steps for another machine that does not answer.
     static func bringBack(_ node: String) -> [RemedyStep] {
-        let text = "start or reconnect \(node), or run `martlet status` there if it is up"
+        let text = "start or reconnect \(node), or run \(command: .status) there if it is up"
         let removal = RemedyStep.run("kubectl delete node \(node)").only(if: .machineLost)
         return [RemedyStep(action: .restoreMachine, node: node, text: text), removal]
     }
@@ -100,7 +100,7 @@ extension NodeStatus {
             guard !member.knowsLeader else {
                 // All members repeat the alarm of a damaged one, which has its own finding if it answers.
                 guard !self.store.contains(where: \.isDamaged) else { return nil }
-                let remedy = "run `martlet status` on the control plane that it names"
+                let remedy = "run \(command: .status) on the control plane that it names"
                 return Finding(.storeDamaged, "\(name) reports an error", cause: error, remedy: remedy)
             }
             let step = RemedyStep.wait("fix the other findings; the members then elect a leader by themselves")

@@ -50,7 +50,8 @@ struct StatusChecks: Sendable {
     }
 
     private static func finding(_ what: String, cause: String) -> Finding {
-        let remedy = "if there are other findings, fix those first; otherwise see `martlet check` and `martlet logs`"
+        let remedy =
+            "if there are other findings, fix those first; otherwise see \(command: .check) and \(command: .logs())"
         return Finding(.checkFailed, what, cause: cause, steps: [.wait(remedy)])
     }
 

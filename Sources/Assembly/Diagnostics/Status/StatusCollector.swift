@@ -129,7 +129,7 @@ package struct StatusCollector: Sendable {
             .apiUnavailable,
             "the cluster could not be checked",
             cause: "the API has failed, lacks this node, or took over \(probeTimeLimit.components.seconds) s",
-            steps: [.wait("ask again; if this lasts, see `martlet logs` and the machine's load")]
+            steps: [.wait("ask again; if this lasts, see \(command: .logs()) and the machine's load")]
         )
     }
 
@@ -170,7 +170,7 @@ package struct StatusCollector: Sendable {
         status.host.httpProxy = host.httpProxy
         let record = PublicationRecord.read(self.node.layout)
         status.publishedPorts = record?.entries
-        let start = [RemedyStep.martlet("up", in: self.options.dataDirectory)]
+        let start = [RemedyStep.martlet(.up(), in: self.options.dataDirectory)]
         let cause = "the host's process has ended, which also keeps the host's firewall rules"
         let ports =
             record?.findings ?? [Finding(.portUnpublished, "no port is published", cause: cause, steps: start)]

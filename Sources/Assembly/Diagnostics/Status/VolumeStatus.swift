@@ -2,6 +2,7 @@ internal import LocalVolumes
 internal import Node
 internal import NodeConfiguration
 internal import NodeState
+internal import Reporting
 internal import VolumeCopies
 
 /// The copies of local volumes on this node's disk, and the state of the protection of deleted ones.
@@ -38,7 +39,7 @@ struct VolumeStatus: Codable, Sendable {
         guard self.live + self.kept + self.others + self.displaced.count > 0 else { return [] }
         let counts = [
             ("live here", self.live), ("deleted volumes kept here", self.kept),
-            ("other copies here, which `martlet volume list` shows", self.others),
+            ("other copies here, which \(command: .listVolumes) shows", self.others),
         ]
         let displaced = self.displaced.isEmpty ? nil : self.displaced.abridged
         return counts.filter { $0.1 > 0 }.map { "\($0): \($1)" }

@@ -73,7 +73,7 @@ package struct Installer {
             if let flags { try await self.start(InstalledFiles.program, flags) }
         } catch {
             if hasBegunStart, !hadCluster {
-                self.console.line("Undoing the installation. To keep a node that fails, use `martlet up --detach`.")
+                self.console.line("Undoing the installation. To keep a node that fails, use \(command: .up(.detach)).")
                 await self.undo { try await self.reset(ResetPlan(self.options), deletingVolumes: false) }
             }
             await self.undo { try files.rollBack() }
@@ -93,20 +93,20 @@ package struct Installer {
         try self.options.checkIsSameNode()
         guard isRunning else { return try await Preflight(options: self.options).check() }
         guard self.options.localShape == nil else {
-            let remedy = "run `martlet install --no-start`, and then `martlet upgrade apply`"
+            let remedy = "run `martlet install --no-start`, and then \(command: .upgrade())"
             throw BootstrapError(.badOption, "the local nodes would keep their program: \(remedy)")
         }
     }
 
     /// Runs one step of a rollback. Its failure neither keeps the others from running, nor hides the first error.
     private func undo(_ step: () async throws -> Void) async {
-        do { try await step() } catch { self.console.line("Warning: a step could not be undone: \(error)") }
+        do { try await step() } catch { self.console.warning("a step could not be undone: \(error)") }
     }
 
     private var summary: String {
         guard self.unit == nil, !OpenRCService.isAvailable else { return "Installed. The node starts at each boot." }
-        return "Installed. Neither systemd nor OpenRC runs here: have `martlet up --detach` run at each boot, and "
-            + "`martlet stop --shutdown` before each shutdown."
+        return "Installed. Neither systemd nor OpenRC runs here: have \(command: .up(.detach)) run at each boot, and "
+            + "\(command: .stop(.shutdown)) before each shutdown."
     }
 
     /// Returns the files for this machine's init system and network manager.
@@ -150,7 +150,7 @@ package struct Installer {
 
     private static func checkIsInstalled() throws {
         guard !InstalledFiles.areThere else { return }
-        let remedy = "`martlet reset` removes a cluster; then delete the program and \(BundleStore.usualPlace)"
+        let remedy = "\(command: .reset) removes a cluster; then delete the program and \(BundleStore.usualPlace)"
         throw BootstrapError(.badOption, "`martlet install` has installed nothing here: \(remedy)")
     }
 

@@ -80,7 +80,7 @@ package struct IsolatedCluster {
         guard getuid() == 0, !Self.machineHasCluster, let sudoer = UserKubeconfig.sudoer,
             Files.exists(IsolatedFiles(home: sudoer.home).lock)
         else { return }
-        Console(standardError: true).line("Note: you have a cluster without root. For that one, leave out sudo.")
+        Console(standardError: true).note("you have a cluster without root. For that one, leave out sudo.")
     }
 
     /// - Throws: `BootstrapError` if a file at this path would be hidden from the user, and end with the cluster.

@@ -60,7 +60,7 @@ package struct ClusterCreation {
             do {
                 if self.cluster.isProvisional { try self.cluster.delete() }
             } catch {
-                self.console.line("Warning: the cluster \(self.cluster.name) is not removed yet: \(error)")
+                self.console.warning("the cluster \(self.cluster.name) is not removed yet: \(error)")
             }
             return try outcome.get()
         }

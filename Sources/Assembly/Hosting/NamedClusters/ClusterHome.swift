@@ -192,7 +192,7 @@ package struct ClusterHome: Sendable {
                 else { return }
                 try withExtendedLifetime(lock, remove)
             } catch {
-                Console(standardError: true).line("Warning: \(path) is left of a killed command, and stays: \(error)")
+                Console(standardError: true).warning("\(path) is left of a killed command, and stays: \(error)")
             }
         }
         for cluster in (try? self.all()) ?? [] where cluster.isProvisional {

@@ -25,7 +25,7 @@ package struct ClusterRun {
     /// Returns the command's exit status, after the cluster has been removed.
     package func run(in home: ClusterHome) throws -> Int32 {
         guard let program = UserProgram(self.command.first ?? "") else {
-            self.console.line("Error: \(self.command.first ?? "") is not a program on the PATH")
+            self.console.emit(ConsoleEvent(.failure, "\(self.command.first ?? "") is not a program on the PATH"))
             return Self.notFound
         }
         let name = "run-" + RandomText.token(length: 7)
@@ -73,7 +73,7 @@ package struct ClusterRun {
         self.console.line("The command has ended with status \(status). `mctl why -A` says:")
         do {
             let why = ["mctl", "--kubeconfig", cluster.kubeconfig, "--request-timeout", "10s", "why", "-A"]
-            for line in try cluster.outcome(of: why).output.parts("\n") { self.console.line("  " + line) }
+            for event in try cluster.outcome(of: why).events { self.console.line("  " + event.line) }
             let inside = "/var/log/support.tar"
             try cluster.martlet(["support-bundle", inside])
             let path = Files.absolute("\(self.bundleDirectory)/martlet-support-\(cluster.name).tar")
@@ -83,7 +83,7 @@ package struct ClusterRun {
             if let caller = CurrentProcess.environment("SUDO_UID").flatMap({ uid_t($0) }) { lchown(path, caller, .max) }
             self.console.line("The support bundle is \(path)")
         } catch {
-            self.console.line("Warning: no support bundle was kept: \(error)")
+            self.console.warning("no support bundle was kept: \(error)")
         }
     }
 }

@@ -53,7 +53,7 @@ package struct ImageLoad {
             if outcome.status == 0, let id = Self.text(outcome.output).nonEmpty { return (engine, program, id) }
             answers.append("\(engine.rawValue): \(Self.text(outcome.errors))")
         }
-        if Files.exists(name) { answers.append("`martlet image import` reads an archive") }
+        if Files.exists(name) { answers.append("\(command: .importImage) reads an archive") }
         throw BootstrapError(.badOption, "the image \(name) was not found:" + answers.map { "\n  \($0)" }.joined())
     }
 

@@ -71,15 +71,14 @@ package struct NamedCluster {
     func boot(_ arguments: [String], podTimeout: Duration, console: Console) throws {
         if !self.isRunning { try self.home.checkHasRoom(or: "\(self.name) was not started") }
         try self.replaceTakenPorts()
-        let output = try self.martlet(["up", "--detach"] + arguments)
-        for line in output.parts("\n") where line.hasPrefix("Warning: ") || line.hasPrefix("Note: ") {
-            console.line(line)
-        }
+        try self.martlet(["up", "--detach"] + arguments).filter { $0.kind == .warning || $0.kind == .note }.forEach(
+            console.emit
+        )
         _ = try self.addContext(to: UserKubeconfig(path: self.kubeconfig, context: self.context), self.addresses())
         guard podTimeout > .zero, let root = self.root else { return }
         let pods = try ResumingPods(kubeconfig: self.kubeconfig, host: ClusterLayout(below: root))
         try ForkedProcess.run { [name] in
-            SuggestedCommands.current = SuggestedCommands(cluster: name)
+            ChosenCluster.name = name
             try await pods.wait(atMost: podTimeout, console: console)
         }
     }
@@ -113,7 +112,7 @@ package struct NamedCluster {
                 try file.note(in: self.files.layout)
                 advice = try self.addContext(to: file, addresses)
             } catch {
-                console.line("Warning: the cluster could not be added to \(file.path): \(error)")
+                console.warning("the cluster could not be added to \(file.path): \(error)")
             }
         }
         console.line("The cluster \(self.name) is ready after \(console.elapsed): \(advice)")
@@ -142,7 +141,7 @@ package struct NamedCluster {
         do {
             if try self.files.findFirstProcess() != nil { try self.martlet(["stop", "--all"]) }
         } catch {
-            Console(standardError: true).line("Warning: the pods are killed, since they could not be stopped.")
+            Console(standardError: true).warning("the pods are killed, since they could not be stopped.")
         }
         try withExtendedLifetime(self.files.takeLock()) { try self.powerOff() }
     }
@@ -186,25 +185,25 @@ package struct NamedCluster {
         do {
             try file.remove()
         } catch {
-            Console(standardError: true).line("Warning: the context \(self.context) stays in \(file.path): \(error)")
+            Console(standardError: true).warning("the context \(self.context) stays in \(file.path): \(error)")
         }
     }
 
     // MARK: Commands inside
 
-    /// Runs a command of this program on the cluster, and returns all that it has printed. It is killed with this one.
-    /// - Throws: `ExitStatus` if it fails, after that output has been printed.
+    /// Runs a command of this program on the cluster, and returns its events. It is killed with this one.
+    /// - Throws: `ExitStatus` if it fails, after those have been printed.
     @discardableResult
-    func martlet(_ arguments: [String]) throws -> String {
-        let (status, output) = try self.outcome(of: arguments)
-        guard status != 0 else { return output }
-        let silence = "Error: martlet \(arguments[0]) has ended with status \(status)"
-        for line in (output.nonEmpty ?? silence).parts("\n") { Console(standardError: true).line(line) }
+    func martlet(_ arguments: [String]) throws -> [ConsoleEvent] {
+        let (status, events) = try self.outcome(of: arguments)
+        guard status != 0 else { return events }
+        let silence = ConsoleEvent(.failure, "martlet \(arguments[0]) has ended with status \(status)")
+        (events.isEmpty ? [silence] : events).forEach(Console(standardError: true).emit)
         throw ExitStatus(EXIT_FAILURE)
     }
 
     /// The same, but with the exit status instead of an error.
-    func outcome(of arguments: [String]) throws -> (status: Int32, output: String) {
+    func outcome(of arguments: [String]) throws -> (status: Int32, events: [ConsoleEvent]) {
         func start() throws -> (pid: Int32, output: Descriptor) {
             let (reading, writing) = try Descriptor.pipe()
             let pid = try ForkedProcess.start {
@@ -213,6 +212,7 @@ package struct NamedCluster {
                 chdir("/")
                 unsetenv(ClusterRun.variable)
                 setenv(Self.variable, self.name, 1)
+                setenv(EventStream.variable, "\(EventStream.version)", 1)
                 setenv(ClusterHome.variable, Files.parent(self.home.directory), 1)
                 // The node then leaves the user's kubeconfig to this command, which can see it wherever it is.
                 setenv("KUBECONFIG", NodeSettings.defaults.kubeconfig, 1)
@@ -221,7 +221,7 @@ package struct NamedCluster {
             return (pid, reading)
         }
         let (pid, pipe) = try start()
-        let output = String(decoding: try Files.read(pipe, "the output of martlet", upTo: 16 << 20), as: UTF8.self)
-        return (try Child.wait(pid: pid), output)
+        let output = try Files.read(pipe, "the output of martlet", upTo: EventStream.bytesMax)
+        return (try Child.wait(pid: pid), EventStream.events(in: output))
     }
 }

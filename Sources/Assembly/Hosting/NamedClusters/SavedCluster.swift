@@ -96,7 +96,7 @@ package struct SavedCluster {
             throw BootstrapError(
                 .badOption,
                 "\(self.name) was saved by Martlet \(self.version), and this is \(ProgramVersion.release): prepare and "
-                    + "save it again, or create the cluster with that version and run `martlet upgrade apply` on it"
+                    + "save it again, or create the cluster with that version and run \(command: .upgrade()) on it"
             )
         }
         try Self.copy(self.directory, to: directory, failure: "no cluster was created") {}

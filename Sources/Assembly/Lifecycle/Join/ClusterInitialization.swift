@@ -53,7 +53,7 @@ package struct ClusterInitialization {
         let options = try Self.options(&configuration)
         let layout = ClusterLayout(options)
         let console = Console()
-        for choice in configuration.choices { console.line("Note: \(choice)") }
+        for choice in configuration.choices { console.note("\(choice)") }
         guard try await Preflight(options: options).begin(dryRun: self.dryRun, console: console) else { return }
         try await operation?.takeNode()
         let saved = configuration.saved
@@ -88,11 +88,13 @@ package struct ClusterInitialization {
         guard !options.skips(.showJoinCommand) else { return }
         if uploads {
             console.line("\nTo add a control plane within two hours, run on it as root:\n")
-            console.line("\(command) \(UploadedCertificates.joinFlags(key))")
+            console.emit(ConsoleEvent(command: command + UploadedCertificates.joinFlags(key)))
         }
-        console.line("\nTo add a worker, run on it as root:\n\n\(command)")
+        console.line("\nTo add a worker, run on it as root:\n")
+        console.emit(ConsoleEvent(command: command))
         if options.apiServer.authentication.anonymous == false {
-            console.line("\nWarning: no machine can join while anonymous access is switched off.")
+            console.line("")
+            console.warning("no machine can join while anonymous access is switched off.")
         }
     }
 
@@ -101,8 +103,8 @@ package struct ClusterInitialization {
         guard configuration.savedRole == .single, configuration.saved.record.settings[\.localNodes.$count] == nil else {
             throw BootstrapError(
                 .badOption,
-                "this machine is in a cluster already: `martlet up --detach` starts it, `martlet token create "
-                    + "--print-join-command` on the control plane adds nodes, `martlet reset` removes it"
+                "this machine is in a cluster already: \(command: .up(.detach)) starts it, "
+                    + "\(command: .createToken()) on the control plane adds nodes, \(command: .reset) removes it"
             )
         }
         try configuration.assume(.controlPlane)
@@ -110,7 +112,7 @@ package struct ClusterInitialization {
         let options = try configuration.options()
         try DataDiskRecord(dataDirectory: options.dataDirectory).check()
         guard ProcessLock.holder(path: ClusterLayout(options).pidFile) == nil else {
-            throw BootstrapError(.badOption, "a cluster of `martlet up` is running: run `martlet stop` first")
+            throw BootstrapError(.badOption, "a cluster of `martlet up` is running: run \(command: .stop()) first")
         }
         let network = options.networking
         try options.checkUnchanged(options.node.$name, network.$podCIDRs, network.$serviceCIDRs, network.$dnsDomain)

@@ -71,7 +71,8 @@ package struct NodeJoin {
                 return try await ClusterInfo.discover(at: endpoint, token: token, hashes: hashes, logger: logger)
             } catch  where isMember {
                 let hint =
-                    "This machine has a member of the store, which the quorum may need: `martlet up --detach` starts it"
+                    "This machine has a member of the store, which the quorum may need: "
+                    + "\(command: .up(.detach)) starts it"
                 throw BootstrapError(.notReady, "\(error). \(hint)")
             }
         }
@@ -99,7 +100,7 @@ package struct NodeJoin {
         let preflight = Preflight(options: options, found: problems, isJoining: true)
         guard try await preflight.begin(dryRun: self.dryRun, console: console) else { return }
         if let advice = try? HostFirewall.examine(options).advice { console.line(advice) }
-        if let warning = DataDiskRecord(dataDirectory: options.dataDirectory).warning { console.line(warning) }
+        if let warning = DataDiskRecord(dataDirectory: options.dataDirectory).warning { console.warning(warning) }
         let layout = ClusterLayout(options)
         try await operation?.begin("get the credentials")
         try await ProcessLock(reserving: layout.pidFile).holding {
@@ -206,7 +207,7 @@ package struct NodeJoin {
                 .notReady,
                 "cannot join the store at \(url): \(error)\nOpen the TCP ports \(options.store.port) and "
                     + "\(options.store.peerPort) on all control planes, this one too, and run this command again. "
-                    + "`martlet logs firewall` on one that runs shows how."
+                    + "\(command: .logs("firewall")) on one that runs shows how."
             )
         }
     }
@@ -237,7 +238,7 @@ package struct NodeJoin {
     private func isRunningAlready(_ own: ClusterOptions, logger: Logger) async throws -> Bool {
         guard let process = ProcessLock.holder(path: ClusterLayout(own).pidFile) else { return false }
         let installed = try InstalledNode.options(in: own.dataDirectory)
-        let remedy = "to join anew, run `martlet stop` first"
+        let remedy = "to join anew, run \(command: .stop()) first"
         guard installed.isWorker != self.controlPlane, installed.nodeName == own.nodeName else {
             throw BootstrapError(.badOption, "this machine runs the node \(installed.nodeName) already: \(remedy)")
         }

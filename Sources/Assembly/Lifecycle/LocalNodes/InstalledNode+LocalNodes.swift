@@ -19,8 +19,9 @@ extension InstalledNode {
             if let index = words.firstIndex(of: flag) { words.removeSubrange(index..<min(index + 2, words.count)) }
         }
         let program = Program.ownFile
-        let place = directory == SettingsFile.dataDirectory ? "" : " --data-dir \(directory)"
-        let entry = SuggestedCommands.current.fitted(command: "martlet node exec \(node.name)\(place)")
+        let entry = SuggestedCommand.enterNode(node.name).line(
+            in: directory == SettingsFile.dataDirectory ? nil : directory
+        )
         throw BootstrapError(
             .badOption,
             "this cluster was made with --nodes, and the command is for one node. To run it on \(node.name), where "

@@ -31,7 +31,7 @@ package struct LocalCluster: Sendable {
         guard let cluster = LocalCluster(options) else {
             let remedy =
                 options.canBecomeLocalNode
-                ? "`martlet node add` adds a second" : "to add nodes later, make a cluster with --nodes 1"
+                ? "\(command: .addNode) adds a second" : "to add nodes later, make a cluster with --nodes 1"
             throw BootstrapError(.badOption, "this cluster was made without --nodes, and has only one: \(remedy)")
         }
         self = cluster
@@ -55,7 +55,7 @@ package struct LocalCluster: Sendable {
     package func servingControlPlane() throws -> LocalNode {
         let links = try? HostLinks()
         guard let node = self.nodes.first(where: { $0.isControlPlane && $0.isServing(links) }) else {
-            throw BootstrapError(.notReady, "no control plane is running: `martlet up` starts the cluster")
+            throw BootstrapError(.notReady, "no control plane is running: \(command: .up()) starts the cluster")
         }
         return node
     }
@@ -142,7 +142,7 @@ package struct LocalCluster: Sendable {
         try self.checkFitsWhatIsThere(changed: settings)
         try self.options.checkHasPodRangesForOtherNodes()
         try self.checkNetworksAreFree()
-        console.line("Note: \(single.nodeName) moves to a network that further nodes can join, so its pods restart.")
+        console.note("\(single.nodeName) moves to a network that further nodes can join, so its pods restart.")
         let logger = Logger(label: "martlet")
         try await ClusterTeardown(options: single, plan: ResetPlan(single), console: console, logger: logger)
             .stopWithPods()
@@ -185,7 +185,7 @@ package struct LocalCluster: Sendable {
             try await SampleImage.ensure(in: store, scratch: self.options.stateDirectory)
         }
         let report = try await first.martlet(first.options.upArguments + ["--detach", "--sample"])
-        for line in report.split(separator: "\n").dropFirst() { console.line(String(line)) }
+        report.filter { $0.topic == .sample }.forEach(console.emit)
     }
 
     /// Starts one node again.
@@ -350,7 +350,7 @@ package struct LocalCluster: Sendable {
             throw BootstrapError(
                 .badOption,
                 "\(self.options.dataDirectory) holds a cluster that was made without --nodes: leave the flag out, "
-                    + "choose other directories, or `martlet reset` deletes it for good"
+                    + "choose other directories, or \(command: .reset) deletes it for good"
             )
         }
         guard shape.count <= self.shape.count, shape.controlPlanes == self.shape.controlPlanes,
@@ -375,7 +375,7 @@ package struct LocalCluster: Sendable {
         let networking = self.options.networking
         let ranges = [networking.$podCIDRs.descriptor, networking.$serviceCIDRs.descriptor]
         if let fixed = differences(among: settings.filter { $0.traits.contains(.identity) || ranges.contains($0) }) {
-            let remedy = "`martlet reset` deletes it for good, to make another"
+            let remedy = "\(command: .reset) deletes it for good, to make another"
             throw BootstrapError(.badOption, "in this cluster \(fixed): \(remedy)")
         }
         // The nodes would find these only after the settings have been saved.
@@ -383,7 +383,7 @@ package struct LocalCluster: Sendable {
             throw BootstrapError(.badOption, problem)
         }
         if let changed = differences(among: settings), self.nodes.contains(where: { $0.holder != nil }) {
-            let remedy = "run `martlet stop`, and then this command again"
+            let remedy = "run \(command: .stop()), and then this command again"
             throw BootstrapError(.badOption, "in this cluster \(changed): \(remedy)")
         }
     }
@@ -432,7 +432,10 @@ package struct LocalCluster: Sendable {
 
     /// Runs a command that prints a line of `martlet join`, and returns that line's arguments.
     private static func joinCommand(_ arguments: [String], on node: LocalNode) async throws -> [String] {
-        try await node.martlet(arguments).split(whereSeparator: \.isWhitespace).dropFirst().map(String.init)
+        guard let join = try await node.martlet(arguments).compactMap(\.arguments).last else {
+            throw BootstrapError(.process, "\(node.name) has returned no command to join it")
+        }
+        return join
     }
 
     private func checkNetworksAreFree() throws {

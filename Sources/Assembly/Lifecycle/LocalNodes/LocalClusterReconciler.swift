@@ -56,7 +56,8 @@ package struct LocalClusterReconciler {
             try await BackgroundProcess(layout: layout, console: console, program: program, timeout: Self.startTimeout)
                 .start(["node", "keep", "--data-dir", cluster.options.dataDirectory])
         }
-        let message = "the host's process does not follow the settings: `martlet logs published-ports` may say why"
+        let message =
+            "the host's process does not follow the settings: \(command: .logs("published-ports")) may say why"
         try await withTimeLimit(Self.startTimeout, message: message) {
             while PublicationRecord.read(layout)?.flags != cluster.shapeSettings.flags {
                 try await SystemWallClock().sleep(for: .milliseconds(20))
@@ -66,7 +67,7 @@ package struct LocalClusterReconciler {
 
     /// Runs until SIGTERM or SIGINT. The descriptors are those that `BackgroundProcess` has handed on.
     package static func run(_ cluster: LocalCluster, readyDescriptor: Int32, lockDescriptor: Int32?) async throws {
-        let report = try Descriptor(inherited: readyDescriptor, flag: "--ready-descriptor")
+        let report = StartChannel(try Descriptor(inherited: readyDescriptor, flag: "--ready-descriptor"))
         let inherited = try lockDescriptor.map { try Descriptor(inherited: $0, flag: "--lock-descriptor") }
         let lock = try inherited.map(ProcessLock.init) ?? ProcessLock(path: ClusterLayout(cluster.options).pidFile)
         let (logger, _, rotation) = NodeLog(cluster.options).open(level: Logger.Level.notice)
@@ -77,7 +78,7 @@ package struct LocalClusterReconciler {
                     // The nodes cannot do without NAT, so their start fails if there is none.
                     try await reconciler.keepNAT()
                     await reconciler.pass(&relays)
-                    ReadyReport.send(to: report)
+                    report.reportReady()
                     while true {
                         try await SystemWallClock().sleep(for: NodeContext.followInterval)
                         await reconciler.pass(&relays)

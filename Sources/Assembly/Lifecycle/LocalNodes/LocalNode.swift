@@ -4,7 +4,7 @@ package import Linux
 internal import Node
 package import NodeConfiguration
 internal import NodeState
-internal import Reporting
+package import Reporting
 internal import Settings
 internal import Supervision
 
@@ -165,28 +165,25 @@ package struct LocalNode: Sendable {
     /// - Parameter onlyNetwork: true to leave the command with the host's files and working directory.
     package func entering(_ command: [String], onlyNetwork: Bool = false) throws -> [String] {
         guard let pid = self.holder else {
-            throw BootstrapError(.notReady, "\(self.name) is off: `martlet node start \(self.name)` starts it")
+            throw BootstrapError(.notReady, "\(self.name) is off: \(command: .startNode(self.name)) starts it")
         }
         let others = ["--mount", "--uts", "--ipc", "--pid=/proc/\(pid)/ns/pid_for_children"]
         return ["--target", "\(pid)", "--net"] + (onlyNetwork ? [] : others) + ["--"] + command
     }
 
-    /// Runs this program on the machine, and returns what it printed.
+    /// Runs this program on the machine, and returns its events.
+    /// - Throws: `BootstrapError` with the command's own error if it fails.
     @discardableResult
-    package func martlet(_ arguments: [String], onlyNetwork: Bool = false) async throws -> String {
-        let program = Program.ownFile
-        let command = try self.entering([program] + arguments, onlyNetwork: onlyNetwork)
-        do {
-            return try await Program.required("nsenter").output(command)
-        } catch let error as ProgramError {
-            // A start in the background prints its reason among its steps, which are not shown here.
-            let record = FindingRecord(ClusterLayout(self.options), .start)
-            if arguments.first == "up", let finding = record.findings.first {
-                throw BootstrapError(.process, finding.on(self.name))
-            }
-            let cause = BootstrapError.message(in: error.errorOutput) ?? error.description
-            throw BootstrapError(.process, "\(self.name): \(cause)")
+    package func martlet(_ arguments: [String], onlyNetwork: Bool = false) async throws -> [ConsoleEvent] {
+        let command = try self.entering([Program.ownFile] + arguments, onlyNetwork: onlyNetwork)
+        let outcome = try await Program.required("nsenter").events(of: command)
+        guard let failure = outcome.failure else { return outcome.events }
+        // A start in the background only says that the node has exited. The node itself has recorded why.
+        let record = FindingRecord(ClusterLayout(self.options), .start)
+        if arguments.first == "up", let finding = record.findings.first {
+            throw BootstrapError(.process, finding.on(self.name))
         }
+        throw BootstrapError(.process, "\(self.name): \(failure.text)")
     }
 
     private var processes: Set<Int32> { self.holder.map { ProcessTree.families(of: [$0]) } ?? [] }

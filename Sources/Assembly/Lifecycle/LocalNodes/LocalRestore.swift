@@ -48,9 +48,7 @@ struct LocalRestore {
         let others = try self.volumesOfOthers(in: archive.file)
         let installed = (try? InstalledNode.options(in: node.options.dataDirectory)) ?? node.options
         let restored = try ClusterOptions(archive.record)
-        for line in NodeRestore.differences(of: archive, restored, from: installed, rejoinsNodes: true) {
-            console.line(line)
-        }
+        NodeRestore.differences(of: archive, restored, from: installed, rejoinsNodes: true).forEach(console.emit)
         let scope = RestorePlan.scope(replacesVolumes: self.volumes)
         console.line("This stops all nodes with their pods, and takes \(scope) back to the backup.")
         try self.confirmation.ask(console, ifDeclined: "nothing was changed")
@@ -65,15 +63,12 @@ struct LocalRestore {
         let (report, failure) = try await console.step(node.name) {
             try await self.restore(node, replacesVolumes: self.volumes && !archive.volumes.isEmpty)
         }
-        // The rest of that report is advice on the other nodes, which is followed here.
-        for line in report.split(separator: "\n\n").prefix(1).flatMap({ $0.split(separator: "\n") })
-        where line.contains(" volume") && !line.hasPrefix("This stops") || line.hasPrefix("The former") {
-            console.line(String(line))
-        }
+        report.filter(\.isOutcomeOfRestore).forEach(console.emit)
         for volumes in others { volumes.adopt(console: console) }
         for worker in self.cluster.nodes where !worker.isControlPlane { try BackupSeries.end(of: worker.options) }
-        if !self.volumes, others.contains(where: { !$0.present.isEmpty }), !report.contains(RestorePlan.keptNote) {
-            console.line(RestorePlan.keptNote)
+        let wasTold = report.contains { $0.topic == .keptVolumes }
+        if !self.volumes, others.contains(where: { !$0.present.isEmpty }), !wasTold {
+            console.emit(RestorePlan.keptNote)
         }
         try await self.operation.begin("join the other nodes", leaving: .unstartable)
         try await self.cluster.join(self.cluster.nodes.filter { $0.name != node.name }, through: node, console: console)
@@ -107,17 +102,17 @@ struct LocalRestore {
         return try file.nodesWithVolumes.filter { $0 != file.nodeName }.map { name in
             guard let node = self.cluster.nodes.first(where: { $0.name == name }) else {
                 let text = "the backup has volumes of \(name), which this cluster lacks"
-                throw BootstrapError(.badOption, "\(text): `martlet node add` adds a node. Nothing was changed")
+                throw BootstrapError(.badOption, "\(text): \(command: .addNode) adds a node. Nothing was changed")
             }
             let root = ClusterLayout(node.options).volumes
             return try VolumeRestoration(from: file, of: name, into: root, replaces: self.volumes)
         }
     }
 
-    /// Runs `martlet restore` on the node, and returns what it printed. From the moment that its store is replaced
+    /// Runs `martlet restore` on the node, and returns its events. From the moment that its store is replaced
     /// until the others have joined, their stores are another cluster's, so they must not be started.
     /// - Returns: also its error if it has restored the store but not all volumes, which must not hold up the others.
-    private func restore(_ node: LocalNode, replacesVolumes: Bool) async throws -> (String, BootstrapError?) {
+    private func restore(_ node: LocalNode, replacesVolumes: Bool) async throws -> ([ConsoleEvent], BootstrapError?) {
         let endpoint =
             self.cluster.virtualIP.map { "--control-plane-vip=\($0)" }
             ?? "--control-plane-endpoint=\(node.options.ownEndpoint)"
@@ -132,11 +127,14 @@ struct LocalRestore {
         } catch let error as BootstrapError
             where Files.identity(of: identity)?.inode != store && node.isServing(try? HostLinks())
         {
-            return ("", error)
+            return ([], error)
         } catch  where !self.operation.followsUnstartable && Files.identity(of: identity)?.inode == store {
             self.operation.withdraw()
             try? await OperationJournal(dataDirectory: node.options.dataDirectory).withdraw(.restore)
-            throw BootstrapError(.process, "\(error)\nNothing was restored. `martlet up` starts the cluster as it was")
+            throw BootstrapError(
+                .process,
+                "\(error)\nNothing was restored. \(command: .up()) starts the cluster as it was"
+            )
         }
     }
 }

@@ -26,8 +26,11 @@ package struct NodeLog: Sendable {
     // MARK: Writing
 
     /// Makes the log ready for the node that this process is about to run.
+    /// - Parameter starter: the command that waits for the node, if one does.
     /// - Returns: the node's logger and console, and the rotation of the file that they write to.
-    package func open(level: Logger.Level) -> (logger: Logger, console: Console, rotation: LogRotation) {
+    package func open(level: Logger.Level, starter: StartChannel? = nil)
+        -> (logger: Logger, console: Console, rotation: LogRotation)
+    {
         var rotation = LogRotation(path: self.layout.logFile)
         let isKept = LogSink.isJournalConnected || rotation.isInUse
         // A full or read-only disk must not keep the node from starting: it then logs to standard error alone.
@@ -39,7 +42,8 @@ package struct NodeLog: Sendable {
             StandardStream.write(line, to: STDERR_FILENO)
             try? copy?.writeAll(line)
         }
-        return (sink.logger(component: "node", level: level), isKept ? Console(sink: sink) : Console(), rotation)
+        let console = isKept || starter != nil ? Console(sink: sink, starter: starter) : Console()
+        return (sink.logger(component: "node", level: level), console, rotation)
     }
 
     /// Sets the level of the running node's processes until its next start. Throws if the node is not running.
@@ -49,7 +53,7 @@ package struct NodeLog: Sendable {
         guard ProcessLock.holder(path: self.layout.pidFile) != nil, Files.exists(self.layout.logLevel) else {
             throw BootstrapError(
                 .notReady,
-                "the node is not running, or has no level file: `martlet up -vv` starts it at the level debug"
+                "the node is not running, or has no level file: \(command: .up(.verbose)) starts it at the level debug"
             )
         }
         try LogLevelFile(path: self.layout.logLevel, isNew: false).set(level, for: query.component)

@@ -69,16 +69,17 @@ package struct ManualBackup {
         if let retention { try series?.prune(keeping: retention) }
         Console().line("saved \(file.summary(countsNoVolumes: self.volumes)) in \(path)")
         let omissions = self.volumes && store != nil ? await self.omissions(in: file, of: nodes, options) : []
-        self.report(warnings + omissions + [series?.noteOnOthers].compactMap(\.self), options, nodes: nodes)
+        let own = warnings + [series?.noteOnOthers].compactMap(\.self)
+        self.report(own.map { ConsoleEvent(.warning, $0) } + omissions, options, nodes: nodes)
     }
 
     /// Prints the warnings, and what else the backup lacks.
-    private func report(_ warnings: [String], _ options: ClusterOptions, nodes: [ClusterOptions]) {
+    private func report(_ warnings: [ConsoleEvent], _ options: ClusterOptions, nodes: [ClusterOptions]) {
         let console = Console()
-        let keys = options.apiServer.encryptionConfigFile.map {
-            ["its Secrets cannot be read without \($0), which is not in it"]
+        warnings.forEach(console.emit)
+        if let keys = options.apiServer.encryptionConfigFile {
+            console.warning("its Secrets cannot be read without \(keys), which is not in it")
         }
-        for warning in warnings + (keys ?? []) { console.line(BackupSchedule.warningPrefix + warning) }
         let directories = nodes.map { VolumeDirectory(root: ClusterLayout($0).volumes) }
         if !self.volumes, directories.contains(where: { $0.holdsData && (try? $0.items()) != [] }) {
             let owner = nodes.count == 1 ? "this node's" : "the nodes'"
@@ -95,7 +96,7 @@ package struct ManualBackup {
         }
         let store = try StoreMembership(options, logger: self.logger)
         guard ProcessLock.holder(path: ClusterLayout(options).pidFile) != nil else {
-            throw BootstrapError(.notReady, "the control plane is not running: `martlet up --detach` starts it")
+            throw BootstrapError(.notReady, "the control plane is not running: \(command: .up(.detach)) starts it")
         }
         return store
     }
@@ -136,12 +137,12 @@ package struct ManualBackup {
     private func run(on node: LocalNode) async throws {
         let flags = (self.volumes ? ["--volumes"] : []) + (self.keyFile.map { ["--key-file=\($0)"] } ?? [])
         let command = ["backup", "save", "--all-nodes", "--data-dir", node.options.dataDirectory]
-        let output = try await node.martlet(command + flags + ["--", self.path], onlyNetwork: true)
-        Console().line(String(output.dropLast()))
+        try await node.martlet(command + flags + ["--", self.path], onlyNetwork: true).forEach(Console().emit)
     }
 
     /// Returns warnings about the cluster's local volumes that are not in the backup.
-    private func omissions(in file: BackupFile, of nodes: [ClusterOptions], _ options: ClusterOptions) async -> [String]
+    private func omissions(in file: BackupFile, of nodes: [ClusterOptions], _ options: ClusterOptions) async
+        -> [ConsoleEvent]
     {
         do {
             let logger = self.logger
@@ -158,28 +159,36 @@ package struct ManualBackup {
             }
             return Self.omissions(among: volumes, saved: saved)
         } catch {
-            return ["cannot tell whether other nodes have volumes, which are not in it: \(error)"]
+            return [
+                ConsoleEvent(.warning, "cannot tell whether other nodes have volumes, which are not in it: \(error)")
+            ]
         }
     }
 
     /// Returns those warnings. It does no I/O.
     /// - Parameter saved: the generations of the volumes in the backup, for each node that it covers.
-    static func omissions(among volumes: [CoreV1.PersistentVolume], saved: [String: [String: Int64]]) -> [String] {
+    static func omissions(among volumes: [CoreV1.PersistentVolume], saved: [String: [String: Int64]]) -> [ConsoleEvent]
+    {
         let others = Set(volumes.compactMap(\.localNode)).subtracting(saved.keys).sorted()
-        var lines = others.map {
-            "the volumes of the node \($0) are not in it: run `martlet backup --volumes` there, too"
+        var warnings = others.map {
+            ConsoleEvent(
+                .warning,
+                "the volumes of the node \($0) are not in it: run \(command: .backup(volumes: true)) there, too"
+            )
         }
         for volume in volumes {
             guard let own = volume.localNode.flatMap({ saved[$0] }) else { continue }
             let name = volume.metadata.name
             guard let generation = own[volume.spec.persistentVolumeSource.csi?.volumeHandle ?? ""] else {
-                lines.append("the volume \(name) is not in it: \(BackupSchedule.lostVolumeSuffix)")
+                let text = "the volume \(name) is not in it: its node had no data for it"
+                warnings.append(ConsoleEvent(.warning, text, about: .missingVolume))
                 continue
             }
             if generation < VolumeBinding.generation(in: volume.metadata.annotations) {
-                lines.append("it has only an outdated copy of the volume \(name): see `martlet status`")
+                let text = "it has only an outdated copy of the volume \(name): see \(command: .status)"
+                warnings.append(ConsoleEvent(.warning, text))
             }
         }
-        return lines
+        return warnings
     }
 }

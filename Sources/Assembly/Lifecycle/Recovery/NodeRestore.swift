@@ -122,11 +122,11 @@ package struct NodeRestore {
             console.line("This machine takes the backup's node name \(plan.nodeName)\(reason).")
         }
         if let installed {
-            for line in Self.differences(of: archive, options, from: installed) { console.line(line) }
+            Self.differences(of: archive, options, from: installed).forEach(console.emit)
             try await self.announceReplacing(installed, console: console, logger: logger)
         }
         let diskWarning = DataDiskRecord(dataDirectory: options.dataDirectory).warning
-        if let diskWarning { console.line(diskWarning) }
+        if let diskWarning { console.warning(diskWarning) }
         if installed != nil || diskWarning != nil {
             try self.confirmation.ask(console, ifDeclined: "nothing was changed")
         }
@@ -145,7 +145,7 @@ package struct NodeRestore {
         ).run(as: options)
         try await operation.finish()
         try await options.startInBackground(console: console, logger: logger)
-        if !self.volumes, !volumes.present.isEmpty { console.line(RestorePlan.keptNote) }
+        if !self.volumes, !volumes.present.isEmpty { console.emit(RestorePlan.keptNote) }
         try await Self.report(plan, options, restored: volumes, console: console, logger: logger)
         if let failure = VolumeRestoration.failure(among: [volumes]) { throw failure }
     }
@@ -223,27 +223,25 @@ package struct NodeRestore {
         _ restored: ClusterOptions,
         from installed: ClusterOptions,
         rejoinsNodes: Bool = false
-    ) -> [String] {
+    ) -> [ConsoleEvent] {
         let pki = ClusterLayout(installed).pki
         guard let keys = try? SharedKeys(directory: pki) else { return [] }
         guard archive.keys.isOfCluster(in: pki) else {
-            return ["Warning: the backup is of another cluster than this one."]
+            return [ConsoleEvent(.warning, "the backup is of another cluster than this one.")]
         }
         let before = installed.sharedSettings
         let after = restored.sharedSettings
         let changed = NodeSettings.schema.settings.filter { before.value(of: $0) != after.value(of: $0) }.sorted()
-        var lines = changed.map { setting in
+        var events = changed.map { setting in
             let texts = [before, after].map { $0.flags[setting.flag] ?? "its default" }
-            return "The flag \(setting.flag) changes from \(texts[0]) to \(texts[1])."
+            return ConsoleEvent(.text, "The flag \(setting.flag) changes from \(texts[0]) to \(texts[1]).")
         }
         if keys.files["ca.key"] != archive.keys.files["ca.key"] {
             let others = ", and every other node must be stopped and joined again with --trust-new-ca"
-            lines.append(
-                "Warning: the backup has an older CA than the cluster. All kubeconfigs must be made anew"
-                    + "\(rejoinsNodes ? "" : others)."
-            )
+            let text = "the backup has an older CA than the cluster. All kubeconfigs must be made anew"
+            events.append(ConsoleEvent(.warning, "\(text)\(rejoinsNodes ? "" : others)."))
         }
-        return lines
+        return events
     }
 
     /// Says what becomes of the node on this machine. Throws if other control planes still have a quorum, as the
@@ -255,8 +253,9 @@ package struct NodeRestore {
                 throw BootstrapError(
                     .badOption,
                     "the store has a quorum, so nothing was changed. To take the whole cluster back to the backup, "
-                        + "run `martlet stop` on \(names) first. To repair only this control plane, run `martlet stop` "
-                        + "here, and the line that `martlet certs upload` prints there"
+                        + "run \(command: .stop()) on \(names) first. To repair only this control plane, "
+                        + "run \(command: .stop()) here, and the line that "
+                        + "\(command: .uploadCertificates) prints there"
                 )
             }
             console.line("The control planes \(names) stand down until `martlet join` has added them anew.")
@@ -288,7 +287,7 @@ package struct NodeRestore {
         let deleting = Set(claims.filter { $0.metadata.deletionTimestamp != nil }.map { "\(ObjectKey($0.metadata))" })
         let copies = try VolumeDirectory(root: ClusterLayout(options).volumes).copies()
         for warning in plan.warnings(about: volumes, copies: copies, deleting: deleting) {
-            console.line("Warning: \(warning).")
+            console.about(.restoredData).warning("\(warning).")
         }
         let others = nodes.map(\.metadata.name).filter { $0 != options.nodeName }
         // Unless they were chosen, restored volumes wait for the other nodes, which may take the operator's help.
@@ -299,10 +298,11 @@ package struct NodeRestore {
 
             The backup has other nodes: \(others.joined(separator: ", ")). If this is only a trial, leave them alone.
             Workers that still run come back by themselves if this machine has an address of a former control plane, \
-            and the CA is the same. Otherwise run `martlet stop` on each, and the line of `martlet token create \
-            --node-name NAME --print-join-command`. On a control plane, run `martlet stop` and the line of `martlet \
-            certs upload`. For a node that is gone for good, `kubectl delete node NAME` has its pods replaced. Their \
-            volumes were not restored: on a worker that has lost any, run `martlet restore` with its own backup.
+            and the CA is the same. Otherwise run \(command: .stop()) on each, and the line of \
+            \(command: .createToken(nodeName: "NAME")). On a control plane, run \(command: .stop()) and the line of \
+            \(command: .uploadCertificates). For a node that is gone for good, `kubectl delete node NAME` has its pods \
+            replaced. Their volumes were not restored: on a worker that has lost any, run \
+            \(command: .restore()) with its own backup.
             """
         )
     }

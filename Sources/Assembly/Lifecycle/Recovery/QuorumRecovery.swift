@@ -36,12 +36,12 @@ package struct QuorumRecovery {
         let membership = try StoreMembership(options, logger: logger)
         let others = membership.others
         if operation.isResuming, await others.isEmpty ? true : membership.hasQuorum() {
-            return console.line("Nothing is left to recover. If the node is stopped, run `martlet up --detach`.")
+            return console.line("Nothing is left to recover. If the node is stopped, run \(command: .up(.detach)).")
         }
         guard !others.isEmpty else {
             throw BootstrapError(
                 .badOption,
-                "this is the only control plane, with no quorum to lose: if it is stopped, run `martlet up --detach`"
+                "this is the only control plane, with no quorum to lose: if it is stopped, run \(command: .up(.detach))"
             )
         }
         // Each of these questions waits for the machines that are off.
@@ -59,13 +59,14 @@ package struct QuorumRecovery {
             throw BootstrapError(
                 .badOption,
                 "\(name) runs with a certificate that this control plane does not trust, so nothing was changed. If "
-                    + "it was restored from a backup, run `martlet stop` here, and the line from `martlet certs "
-                    + "upload` there. To go on with this control plane's data instead, stop \(name) first"
+                    + "it was restored from a backup, run \(command: .stop()) here, and the line from "
+                    + "\(command: .uploadCertificates) there. To go on with this control plane's data instead, "
+                    + "stop \(name) first"
             )
         }
         try await successorCheck
         if isSuperseded {
-            console.line("Warning: this store was replaced by a newer one. All that was written to that one is lost.")
+            console.warning("this store was replaced by a newer one. All that was written to that one is lost.")
         }
         let names = others.map(\.name).sorted()
         console.line(

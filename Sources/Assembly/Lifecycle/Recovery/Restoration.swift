@@ -69,7 +69,7 @@ struct Restoration {
         let layout = ClusterLayout(options)
         if let aside = try store.retire(keys: layout.pki, record: self.installed?.record ?? NodeRecord(), now: now) {
             let kept = self.installed?.isWorker == true ? "keys" : "store and its keys"
-            self.console.line("The former \(kept) are kept in \(aside).")
+            self.console.about(.restoredData).line("The former \(kept) are kept in \(aside).")
         }
         // With these flags `martlet up` refuses to start until there is a store again.
         try self.configuration.save()

@@ -8,7 +8,11 @@ internal import VolumeCopies
 /// which are bound to the name of their node. It does no I/O.
 struct RestorePlan: Equatable {
     /// The sentence for a restore that has left volumes as they are.
-    static let keptNote = "The volumes on this machine kept their present data; --volumes takes the backup's instead."
+    static let keptNote = ConsoleEvent(
+        .text,
+        "The volumes on this machine kept their present data; --volumes takes the backup's instead.",
+        about: .keptVolumes
+    )
 
     /// Returns what a restore takes back, for the question before it.
     static func scope(replacesVolumes: Bool) -> String { replacesVolumes ? "all objects and volumes" : "all objects" }
@@ -74,8 +78,14 @@ struct RestorePlan: Equatable {
         let strays = unclaimed.values.compactMap { $0[.live] ?? $0[.restored] }.map { copy in
             let claim = copy.owner.claim.nonEmpty.map { " of the claim \($0)" } ?? ""
             return "the backup has no PersistentVolume for \(copy.volume)\(claim); its data stay on disk, "
-                + "and `martlet volume list` shows them"
+                + "and \(command: .listVolumes) shows them"
         }
         return lines + strays.sorted()
     }
+}
+
+extension ConsoleEvent {
+    /// True for the part of a node's report on its restore that the host of local nodes passes on. The host has said
+    /// the rest itself, or follows its advice.
+    var isOutcomeOfRestore: Bool { self.topic == .restoredData || self.topic == .keptVolumes }
 }

@@ -41,7 +41,7 @@ final class VolumeRestoration {
     func stage(console: Console) async throws {
         guard !self.unpacked.isEmpty else { return }
         var refusedAttribute: SyscallError?
-        let failures = try await console.step("volumes of \(self.node)") {
+        let failures = try await console.about(.restoredData).step("volumes of \(self.node)") {
             try self.directory.stage(self.unpacked) { place in
                 let outcome = try self.file.unpack(self.unpacked, of: self.node, in: place)
                 refusedAttribute = outcome.refusedAttribute
@@ -52,7 +52,9 @@ final class VolumeRestoration {
             self.giveUp(item, after: error, console: console)
         }
         guard let refusedAttribute else { return }
-        console.line("Warning: some extended attributes in volumes were not restored: \(refusedAttribute).")
+        console.about(.restoredData).warning(
+            "some extended attributes in volumes were not restored: \(refusedAttribute)."
+        )
     }
 
     /// Hands the staged items to the node, and moves those that they replace aside. No pod may use the latter.
@@ -67,7 +69,9 @@ final class VolumeRestoration {
             }
         }
         guard !places.isEmpty else { return }
-        console.line("The former data of the volumes are kept in \(places.sorted().joined(separator: ", ")).")
+        console.about(.restoredData).line(
+            "The former data of the volumes are kept in \(places.sorted().joined(separator: ", "))."
+        )
     }
 
     /// Waits until the running cluster has made the restored volumes live, and says so if it has not.
@@ -85,7 +89,9 @@ final class VolumeRestoration {
             }
         }
         guard !isActive else { return }
-        console.line("Pods do not get all restored volumes yet: `martlet status` on a control plane says why.")
+        console.about(.restoredData).line(
+            "Pods do not get all restored volumes yet: \(command: .status) on a control plane says why."
+        )
     }
 
     /// Removes what `stage` has written and `adopt` has not taken.
@@ -105,7 +111,7 @@ final class VolumeRestoration {
 
     /// The warning comes at once, since a later step may fail before `failure` is asked for.
     private func giveUp(_ item: String, after error: any Error, console: Console) {
-        console.line("Warning: the volume \(item) of \(self.node) is not restored: \(error).")
+        console.about(.restoredData).warning("the volume \(item) of \(self.node) is not restored: \(error).")
         self.unpacked.removeAll { $0 == item }
         self.failures.append("\(item) of \(self.node): \(error)")
     }

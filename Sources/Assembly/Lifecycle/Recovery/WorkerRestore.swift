@@ -32,8 +32,8 @@ struct WorkerRestore {
         let file = try await self.console.step("archive") {
             try BackupFile(path: self.path, key: self.key, snapshot: nil)
         }
-        if let warning = file.keyWarning { self.console.line(warning) }
-        for defect in await file.defects() { self.console.line("Warning: the backup is incomplete: \(defect).") }
+        if let warning = file.keyWarning { self.console.warning(warning) }
+        for defect in await file.defects() { self.console.warning("the backup is incomplete: \(defect).") }
         let directory = configuration.dataDirectory
         let last = try? InstalledNode.options(in: directory)
         if let cluster = last.flatMap(LocalCluster.init) {
@@ -57,7 +57,8 @@ struct WorkerRestore {
         let volumes = try VolumeRestoration(from: file, of: name, into: root, replaces: self.replaces)
         let nodeToStop = self.replaces && !volumes.present.isEmpty ? installed : nil
         let stopWarning = nodeToStop == nil ? nil : Self.stopWarning(for: name)
-        try self.confirm([DataDiskRecord(dataDirectory: directory).warning, stopWarning].compactMap(\.self))
+        let diskWarning = DataDiskRecord(dataDirectory: directory).warning.map { ConsoleEvent(.warning, $0) }
+        try self.confirm([diskWarning, stopWarning].compactMap(\.self))
         try await self.operation.begin("unpack the backup", leaving: .settled)
         defer { volumes.discardStaged() }
         try await volumes.stage(console: self.console)
@@ -73,12 +74,13 @@ struct WorkerRestore {
             if let installed, !volumes.unpacked.isEmpty { try BackupSeries.end(of: installed) }
             volumes.adopt(console: self.console)
         }
-        self.console.line("Restored \(volumes.unpacked.count) of the volumes and snapshots of \(name) in \(root).")
-        if !self.replaces, !volumes.present.isEmpty { self.console.line(RestorePlan.keptNote) }
+        let summary = "Restored \(volumes.unpacked.count) of the volumes and snapshots of \(name) in \(root)."
+        self.console.about(.restoredData).line(summary)
+        if !self.replaces, !volumes.present.isEmpty { self.console.emit(RestorePlan.keptNote) }
         if installed == nil {
             self.console.line(
-                "To use them, join this machine as \(name), with the line that `martlet token create --node-name "
-                    + "\(name) --print-join-command` prints on a control plane."
+                "To use them, join this machine as \(name), with the line that "
+                    + "\(command: .createToken(nodeName: name)) prints on a control plane."
             )
         }
         try await self.operation.finish()
@@ -89,13 +91,13 @@ struct WorkerRestore {
         if let failure = VolumeRestoration.failure(among: [volumes]) { throw failure }
     }
 
-    private static func stopWarning(for node: String) -> String {
-        "This stops \(node) with its pods, and takes its volumes back to the backup."
+    private static func stopWarning(for node: String) -> ConsoleEvent {
+        ConsoleEvent(.text, "This stops \(node) with its pods, and takes its volumes back to the backup.")
     }
 
-    private func confirm(_ warnings: [String]) throws {
+    private func confirm(_ warnings: [ConsoleEvent]) throws {
         guard !warnings.isEmpty else { return }
-        for warning in warnings { self.console.line(warning) }
+        warnings.forEach(self.console.emit)
         try self.confirmation.ask(self.console, ifDeclined: "nothing was changed")
     }
 
@@ -115,9 +117,6 @@ struct WorkerRestore {
             ["restore", Files.absolute(self.path), "--force", "--data-dir", node.options.dataDirectory]
             + (try self.key?.flags() ?? [])
             + (self.replaces ? ["--volumes"] : [])
-        for line in try await node.martlet(arguments).split(separator: "\n")
-        where line.contains(" volume") && !["This stops", "Warning: the backup"].contains(where: line.hasPrefix) {
-            self.console.line(String(line))
-        }
+        try await node.martlet(arguments).filter(\.isOutcomeOfRestore).forEach(self.console.emit)
     }
 }

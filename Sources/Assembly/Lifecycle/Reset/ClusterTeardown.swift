@@ -50,10 +50,10 @@ package struct ClusterTeardown {
         try await ServiceUnit(self.options)?.stop()
         guard includingPods || self.localCluster != nil else {
             try await self.endProcesses(ClusterLayout(self.options))
-            return self.console.line("Stopped. Pods keep running; `martlet stop --all` stops them, too.")
+            return self.console.line("Stopped. Pods keep running; \(command: .stop(.all)) stops them, too.")
         }
         try await self.stopWithPods()
-        self.console.line("Stopped. `martlet up` starts the cluster and its pods again.")
+        self.console.line("Stopped. \(command: .up()) starts the cluster and its pods again.")
     }
 
     /// Has the kubelet stop the pods as at a machine's shutdown, and then stops the node with whatever is left.
@@ -187,9 +187,9 @@ package struct ClusterTeardown {
                         + "--force removes it all the same"
                 )
             }
-            self.console.line(
-                "Warning: \(problem). If the cluster is to go on, run `kubectl delete node \(options.nodeName)` "
-                    + "or, without a quorum, `martlet recover` on a control plane that is left."
+            self.console.warning(
+                "\(problem). If the cluster is to go on, run `kubectl delete node \(options.nodeName)` "
+                    + "or, without a quorum, \(command: .recover) on a control plane that is left."
             )
         }
     }

@@ -31,13 +31,16 @@ package struct NodeDeparture {
     private func depart(_ options: ClusterOptions, as operation: NodeOperation) async throws {
         let console = Console()
         let logger = self.logger
-        let remedy = "run `martlet reset` here and `kubectl delete node \(options.nodeName)` on a control plane"
+        let remedy = "run \(command: .reset) here and `kubectl delete node \(options.nodeName)` on a control plane"
         guard !options.isInKubeadmCluster else {
             throw BootstrapError(.notPermitted, "in kubeadm's clusters no node can delete itself: \(remedy)")
         }
         let others = options.isWorker ? [] : try await Self.otherControlPlanes(of: options, logger: logger)
         guard options.isWorker || !others.isEmpty else {
-            throw BootstrapError(.badOption, "this control plane knows no other: `martlet reset` deletes it for good")
+            throw BootstrapError(
+                .badOption,
+                "this control plane knows no other: \(command: .reset) deletes it for good"
+            )
         }
         let plan = try ResetPlan(options)
         let heading = "This removes the Node \(options.nodeName) from its cluster, and for good:"

@@ -39,19 +39,20 @@ package struct BackgroundProcess {
     package func start(_ arguments: [String]) async throws -> Int32 {
         try NodeProxies(self.layout).save()
         var follower = LogFollower(path: self.layout.logFile, skipsPast: true)
-        let (reading, writing) = try Descriptor.pipe()
-        try reading.setNonblocking(true)
-        let child = try self.spawn(arguments, report: writing)
+        let (own, other) = try UnixSocket.pair()
+        var channel = try StartChannel.Reader(own)
+        let child = try self.spawn(arguments, report: other)
         let clock = SystemWallClock()
         let begin = clock.steady()
         var progress = StartProgress(now: begin)
-        while !ReadyReport.hasArrived(in: reading) {
-            for line in self.show(&follower) { progress.read(line, now: clock.steady()) }
+        while true {
+            for event in self.show(&follower, &channel) { progress.read(event, now: clock.steady()) }
+            if channel.isReady { break }
             var status: Int32 = 0
             if waitpid(child, &status, WNOHANG) == child {
                 // Forks that have outlived it would keep the lock.
                 kill(-child, SIGKILL)
-                self.show(&follower)
+                self.show(&follower, &channel)
                 throw BootstrapError(
                     .process,
                     "the cluster exited during startup: fix the error at the end of its log, and run this command "
@@ -72,16 +73,24 @@ package struct BackgroundProcess {
             }
             try await clock.sleep(for: Self.pollInterval)
         }
-        self.show(&follower)
+        self.show(&follower, &channel)
         return child
     }
 
-    /// Prints the log's new lines, and those of the console as they would appear in the foreground.
+    /// Prints the node's new events and the other lines of its log, and returns those events.
     @discardableResult
-    private func show(_ follower: inout LogFollower) -> [String] {
-        let lines = follower.newEntries().map { $0.component == Console.component ? $0.message : $0.text }
-        for line in lines { self.console.line(line) }
-        return lines
+    private func show(_ follower: inout LogFollower, _ channel: inout StartChannel.Reader) -> [ConsoleEvent] {
+        // The log is read first and printed last, so that an error comes after the step that has failed with it.
+        let entries = follower.newEntries()
+        let events = channel.newEvents()
+        // Another program may be of a version that sends no events. Its log has their lines.
+        let isOwn = self.program == nil
+        if isOwn { events.forEach(self.console.emit) }
+        for entry in entries {
+            let isOfConsole = entry.component == Console.component
+            if !isOfConsole || !isOwn { self.console.line(isOfConsole ? entry.message : entry.text) }
+        }
+        return events
     }
 
     /// True if more tasks want to run, or wait for a disk, than the machine has processors.
@@ -90,10 +99,10 @@ package struct BackgroundProcess {
         return load > Double(sysconf(Int32(_SC_NPROCESSORS_ONLN)))
     }
 
-    /// Starts the process with the pipe to report through.
+    /// Starts the process with the socket to report through.
     private func spawn(_ arguments: [String], report: Descriptor) throws -> pid_t {
         var arguments = [self.program ?? CommandLine.arguments.first ?? "martlet"] + arguments
-        arguments += ["--ready-descriptor", "\(ReadyReport.descriptor)"]
+        arguments += ["--ready-descriptor", "\(StartChannel.descriptorNumber)"]
         _ = try LogRotation(path: self.layout.logFile).open()
         // Another program takes the lock itself. If it is broken, its children must not keep its predecessor out.
         let lock = self.program == nil ? try ProcessLock(path: self.layout.pidFile) : nil
@@ -117,7 +126,7 @@ package struct BackgroundProcess {
             LogRotation.mode
         )
         posix_spawn_file_actions_adddup2(&actions, STDOUT_FILENO, STDERR_FILENO)
-        posix_spawn_file_actions_adddup2(&actions, report.number, ReadyReport.descriptor)
+        posix_spawn_file_actions_adddup2(&actions, report.number, StartChannel.descriptorNumber)
         for (copy, number, flag) in handedOn {
             posix_spawn_file_actions_adddup2(&actions, copy, number)
             arguments += [flag, "\(number)"]
@@ -151,5 +160,15 @@ extension ClusterOptions {
     func handOverToService(console: Console, logger: Logger) async throws {
         try await ServiceUnit(self)?.takeOver(console: console, logger: logger)
         try await OpenRCService(self)?.enable(console: console)
+    }
+}
+
+extension Descriptor {
+    /// Takes over a file descriptor that was handed on, so that no program started from here gets it, too.
+    package convenience init(inherited number: Int32, flag: String) throws {
+        guard fcntl(number, F_SETFD, FD_CLOEXEC) == 0 else {
+            throw BootstrapError(.badOption, "\(flag) \(number) is not open")
+        }
+        self.init(takingOwnership: number)
     }
 }

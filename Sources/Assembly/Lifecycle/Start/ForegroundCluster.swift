@@ -3,7 +3,7 @@ internal import ClusterPKI
 internal import Core
 internal import Glibc
 internal import HighAvailability
-package import Linux
+internal import Linux
 package import Logging
 package import NodeConfiguration
 internal import NodeProcesses
@@ -21,8 +21,8 @@ package struct ForegroundCluster {
     let console: Console
     let logger: Logger
     package let rotation: LogRotation
-    /// The file descriptor for reporting readiness, if anybody waits for it.
-    let report: Descriptor?
+    /// The connection to the command that waits for the node, if one does.
+    let report: StartChannel?
     /// The lock that the starting command has handed on, if any.
     let lock: ProcessLock?
     /// The API server's socket that an upgrade has handed on, if any; it is closed here.
@@ -34,7 +34,7 @@ package struct ForegroundCluster {
         console: Console,
         logger: Logger,
         rotation: LogRotation,
-        report: Descriptor?,
+        report: StartChannel?,
         lock: ProcessLock?,
         listener: Int32?
     ) {
@@ -62,9 +62,9 @@ package struct ForegroundCluster {
         SystemCgroup.join(self.options.systemCgroupName)
         let role = self.options.isWorker ? "worker" : self.options.role == .single ? "cluster" : "control plane"
         self.console.line("Starting a \(role) on \(self.options.nodeName) (\(self.options.nodeAddress))")
-        for note in self.configuration.choices + self.configuration.notes { self.console.line("Note: \(note)") }
-        for warning in KernelRequirements.warnings(self.options) { self.console.line("Warning: \(warning)") }
-        for line in NodeProxies(ClusterLayout(self.options)).summary { self.console.line(line) }
+        for note in self.configuration.choices + self.configuration.notes { self.console.note("\(note)") }
+        for warning in KernelRequirements.warnings(self.options) { self.console.warning("\(warning)") }
+        NodeProxies(ClusterLayout(self.options)).summary.forEach(self.console.emit)
         BackupSchedule.reviewAtStart(for: self.options, console: self.console)
         for topic in FindingRecord.Topic.allCases where topic != .backup {
             FindingRecord(ClusterLayout(self.options), topic).write([])
@@ -102,19 +102,19 @@ package struct ForegroundCluster {
         } didBecomeReady: {
             self.announceReadiness()
         }
-        self.console.line("Stopped. Containers go on running; `martlet stop --all` stops them.")
+        self.console.line("Stopped. Containers go on running; \(command: .stop(.all)) stops them.")
     }
 
     private func announceReadiness() {
         do {
             try self.configuration.save()
         } catch {
-            self.console.line("Warning: the settings could not be saved for the next start: \(error)")
+            self.console.warning("the settings could not be saved for the next start: \(error)")
         }
         do {
             try DataDiskRecord.note(self.options)
         } catch {
-            self.console.line("Warning: a start would not notice if the data directory's disk were away: \(error)")
+            self.console.warning("a start would not notice if the data directory's disk were away: \(error)")
         }
         let ready = "Ready after \(self.console.elapsed): "
         if self.options.isWorker {
@@ -131,7 +131,7 @@ package struct ForegroundCluster {
         } else if self.options.externalRuntime != nil {
             self.console.line("The Node is NotReady unless the runtime reads its CNI configuration from \(directory).")
         }
-        if let report = self.report { ReadyReport.send(to: report) }
+        self.report?.reportReady()
     }
 }
 

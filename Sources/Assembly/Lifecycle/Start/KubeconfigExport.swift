@@ -43,7 +43,7 @@ package struct KubeconfigExport {
         let admin = try Kubeconfig(path: options.kubeconfig)
         guard var cluster = admin.clusters[AdministratorFile.clusterName],
             var credentials = admin.users[AdministratorFile.userName]
-        else { throw BootstrapError(.file, "\(options.kubeconfig) lacks this cluster: `martlet up` restores it") }
+        else { throw BootstrapError(.file, "\(options.kubeconfig) lacks this cluster: \(command: .up()) restores it") }
         // If local nodes have not published the API, the kubeconfig keeps the address at which their host reaches it.
         let own = options.localShape == nil ? options.endpoint ?? options.ownEndpoint : nil
         let endpoint =

@@ -47,8 +47,8 @@ package struct ResumingPods: Sendable {
                 ports.isSubset(of: PublicationRecord.read(self.host)?.entries.map(\.mapping.nodePort) ?? [])
             }
         }
-        if let blocker { console.line("Warning: \(blocker)") }
-        for finding in PublicationRecord.read(self.host)?.findings ?? [] { console.line("Warning: \(finding.message)") }
+        if let blocker { console.warning("\(blocker)") }
+        for finding in PublicationRecord.read(self.host)?.findings ?? [] { console.warning("\(finding.message)") }
     }
 
     /// Returns the ports of the Ingresses and load balancers that have an address.

@@ -39,7 +39,7 @@ package struct RunningCluster {
     }
 
     private var restart: String {
-        let stop = RemedyStep.martlet("stop", in: self.options.dataDirectory)
+        let stop = RemedyStep.martlet(.stop(), in: self.options.dataDirectory)
         return "\(stop.words), and then this command again; containers go on running meanwhile"
     }
 
@@ -169,11 +169,11 @@ extension ServiceUnit {
             guard ProcessLock.holder(path: ClusterLayout(self.options).pidFile) != nil else {
                 throw BootstrapError(
                     .process,
-                    "the node is set up, but \(Self.name) cannot run it. Fix what `martlet logs` names, which may be "
-                        + "in /etc/default/martlet, and run `systemctl restart martlet`"
+                    "the node is set up, but \(Self.name) cannot run it. Fix what \(command: .logs()) names, "
+                        + "which may be in /etc/default/martlet, and run `systemctl restart martlet`"
                 )
             }
-            console.line("Warning: see `systemctl status martlet`. `systemctl enable --now martlet` tries again.")
+            console.warning("see `systemctl status martlet`. `systemctl enable --now martlet` tries again.")
         }
     }
 }

@@ -64,10 +64,10 @@ package struct SettingsEditor {
         problems.add(failureOf: { try LocalCluster(options)?.checkFitsWhatIsThere(changed: configuration.changed) })
         for problem in Preflight(options: options).settingProblems { problems.add(problem) }
         try problems.check()
-        for note in configuration.notes { Console().line("Note: \(note)") }
-        for line in BackupSchedule.notes(on: options) { Console().line(line) }
+        for note in configuration.notes { Console().note("\(note)") }
+        BackupSchedule.notes(on: options).forEach(Console().emit)
         if options.role != configuration.savedRole {
-            Console().line("Note: `martlet up` refuses to start until \(options.role.command) has set this machine up.")
+            Console().note("\(command: .up()) refuses to start until \(options.role.command) has set this machine up.")
         }
         let files = try configuration.filePath.map(SettingsFile.files) ?? []
         Console().line("The settings are valid (\(files.isEmpty ? "no file" : files.joined(separator: ", "))).")

@@ -37,7 +37,7 @@ package struct VolumeErasure {
         }
         guard !chosen.isEmpty else {
             guard let owner else { return self.console.line("This machine keeps no deleted volume.") }
-            let advice = "`martlet volume list` on a control plane shows all, with their claims as NAMESPACE/NAME"
+            let advice = "\(command: .listVolumes) on a control plane shows all, with their claims as NAMESPACE/NAME"
             throw BootstrapError(.badOption, "this machine keeps no deleted volume of \(owner): \(advice)")
         }
         try await self.checkAreStillDeleted(chosen.map(\.copy))
@@ -62,7 +62,7 @@ package struct VolumeErasure {
         }
         guard let returned else { return }
         let text = "the volume \(returned.volume) of the claim \(returned.owner.claim) is back, so nothing was erased"
-        throw BootstrapError(.badOption, "\(text). See `martlet status` on a control plane")
+        throw BootstrapError(.badOption, "\(text). See \(command: .status) on a control plane")
     }
 
     /// Returns the first copy whose volume the API has again.
@@ -83,7 +83,7 @@ package struct VolumeErasure {
         try await KubernetesClient.with(kubeconfig: self.options.kubeconfig, logger: self.logger) { client in
             let (report, chosen) = try await self.dispensableCopy(named: name, client: client)
             if chosen.copy.place == .moved {
-                self.console.line("Warning: a backup from before the move needs this copy's record to find the volume.")
+                self.console.warning("a backup from before the move needs this copy's record to find the volume.")
             }
             try self.confirm(["\(report.claim(of: chosen)): \(report.describe(chosen))"])
             // The answer may have taken long.

@@ -119,7 +119,8 @@ package struct VolumeMove: Sendable {
         } catch {
             // Otherwise the lease runs out.
             _ = try? await self.nodes.send("DELETE", "\(path)/lease", on: source.node)
-            let state = "Nothing has changed on \(source.node), and `martlet logs local-volumes` there may say more"
+            let state =
+                "Nothing has changed on \(source.node), and \(command: .logs("local-volumes")) there may say more"
             throw BootstrapError(.notReady, "the volume was not copied: \(error). \(state)")
         }
     }
@@ -140,7 +141,7 @@ package struct VolumeMove: Sendable {
             let path = "volumes/\(source.copy.volume)/departure/\(source.copy.generation)/\(target)"
             try await self.nodes.send("PUT", path, on: source.node)
         } catch {
-            let state = "No data are lost, and `martlet volume list` shows where they are"
+            let state = "No data are lost, and \(command: .listVolumes) shows where they are"
             throw BootstrapError(.notReady, "the move may not have taken effect: \(error). \(state)")
         }
         // The reconciler would find this out by itself, but only in its next round.

@@ -92,7 +92,7 @@ package struct VolumeRecovery {
         guard let chosen = try self.copy.map(report.copy(named:)) ?? (own.count == 1 ? own.first : nil) else {
             let choice = "has several copies; name one with --copy: \(own.map(report.describe).joined(separator: ", "))"
             throw Self.error(
-                "the claim \(self.claim) \(own.isEmpty ? "has no other copy: see `martlet volume list`" : choice)"
+                "the claim \(self.claim) \(own.isEmpty ? "has no other copy: see \(command: .listVolumes)" : choice)"
             )
         }
         guard chosen.copy.hasData else { throw Self.error("\(chosen.name) has moved away, and has no data any more") }
@@ -136,20 +136,20 @@ package struct VolumeRecovery {
             let undo = "mctl undo namespace/\(self.claim.cut(at: "/").head)"
             self.console.line("While the history has it, `\(undo)` instead brings back its other objects, too.")
         } else if !["", plan.tenant].contains(plan.chosen.copy.owner.tenant) {
-            self.console.line(
-                "Warning: they are from an earlier namespace of that name, which may be another tenant's."
+            self.console.warning(
+                "they are from an earlier namespace of that name, which may be another tenant's."
             )
         }
         if !plan.state.isNewest(plan.chosen) {
-            self.console.line(
-                "Warning: these may not be its newest data. The newest generation is \(plan.state.newest)."
+            self.console.warning(
+                "these may not be its newest data. The newest generation is \(plan.state.newest)."
             )
         }
         for other in plan.state.candidates where other != plan.chosen {
             self.console.line("The data of \(report.describe(other)) stay on their disk.")
         }
         for node in report.inventory.silentNodes {
-            self.console.line("Warning: \(node) does not answer, and may have a newer copy.")
+            self.console.warning("\(node) does not answer, and may have a newer copy.")
         }
         try self.confirmation.ask(self.console, ifDeclined: "nothing was changed")
     }

@@ -33,7 +33,7 @@ package struct K3sConfiguration {
         (["cluster-init"], "start this machine with `martlet init`"),
         (
             ["server", "token", "token-file", "agent-token", "agent-token-file"],
-            "join with the command of `martlet token create --print-join-command`"
+            "join with the command of \(command: .createToken())"
         ),
         (["data-dir"], "Martlet needs a directory of its own, which dataDirectory names"),
         (["write-kubeconfig", "write-kubeconfig-mode", "write-kubeconfig-group"], "the user of sudo gets a context"),

@@ -88,7 +88,8 @@ package struct StoreMove {
         case (let present?, let wanted?) where present.servers == wanted.servers:
             self.console.line("The objects are in \(present.name) already.")
         case (let present?, _):
-            let remedy = "`martlet up` takes new addresses of the same etcd. To reach another, move to --built-in first"
+            let remedy =
+                "\(command: .up()) takes new addresses of the same etcd. To reach another, move to --built-in first"
             throw BootstrapError(.badOption, "the objects are in \(present.name): \(remedy)")
         }
     }
@@ -160,8 +161,8 @@ package struct StoreMove {
         let isInUse = owner.state == .serving && stored.modRevision < read.revision
         guard !isInUse else {
             let remedy =
-                "if a control plane still uses it, run `martlet stop` here, and the line that `martlet certs upload` "
-                + "prints there. Otherwise use an etcd with a new data directory"
+                "if a control plane still uses it, run \(command: .stop()) here, and the line that "
+                + "\(command: .uploadCertificates) prints there. Otherwise use an etcd with a new data directory"
             throw BootstrapError(.badOption, "this cluster has been running on that etcd: \(remedy)")
         }
         return count > 0
@@ -170,7 +171,7 @@ package struct StoreMove {
     /// Leaves this member as the only one. It then has all writes, and no other can take any more.
     private func removeOthers() async throws {
         guard ProcessLock.holder(path: self.layout.pidFile) != nil else {
-            throw BootstrapError(.notReady, "this control plane is stopped: run `martlet up --detach` first")
+            throw BootstrapError(.notReady, "this control plane is stopped: run \(command: .up(.detach)) first")
         }
         try await StoreMembership(self.source, logger: self.logger).removeOthers()
     }
@@ -242,7 +243,7 @@ package struct StoreMove {
         let others = try await ServerLeases(store: etcd, address: self.source.advertisedAddress).others()
         guard !others.isEmpty else { return }
         let names = others.map { $0.nodeName ?? $0.ip }.abridged
-        let remedy = "run `martlet stop` there, which leaves their pods running, and try again"
+        let remedy = "run \(command: .stop()) there, which leaves their pods running, and try again"
         throw BootstrapError(.badOption, "\(names) would go on writing to the etcd: \(remedy)")
     }
 
@@ -309,6 +310,8 @@ package struct StoreMove {
 
     private func adviseJoining() {
         guard self.source.isMultiNode else { return }
-        self.console.line("On any other control plane, run `martlet stop` and the line of `martlet certs upload`.")
+        self.console.line(
+            "On any other control plane, run \(command: .stop()) and the line of \(command: .uploadCertificates)."
+        )
     }
 }

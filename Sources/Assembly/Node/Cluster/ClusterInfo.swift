@@ -6,6 +6,7 @@ package import KubernetesClient
 internal import Logging
 package import NodeConfiguration
 internal import Reporting
+internal import Supervision
 package import Transport
 
 /// The ConfigMap `cluster-info`: the cluster's address and CA, signed with each bootstrap token.
@@ -25,7 +26,7 @@ package struct ClusterInfo {
             throw BootstrapError(
                 .notReady,
                 "the cluster publishes no cluster-info, so no node can join it: "
-                    + "run `martlet stop` and `martlet init` on the control plane"
+                    + "run \(command: .stop()) and `martlet init` on the control plane"
             )
         }
         guard let cluster = try Kubeconfig(yaml: self.data["kubeconfig"] ?? "").clusters.values.first,
@@ -60,8 +61,8 @@ package struct ClusterInfo {
             } catch let error as TransportError {
                 let remedy =
                     error.isDistrust
-                    ? "check this machine's clock, and use a new line from `martlet token create "
-                        + "--print-join-command` with the address in it, since the CA may have been rotated"
+                    ? "check this machine's clock, and use a new line from \(command: .createToken()) "
+                        + "with the address in it, since the CA may have been rotated"
                     : "check the address, and that `martlet init` has run there. "
                         + HostFirewall.remoteAdvice(port: endpoint.port)
                 let cause = error.description
@@ -71,7 +72,7 @@ package struct ClusterInfo {
         let unverified = try await read(trust: .anyone)
         // Only the pinned certificates are trusted, because an impostor could serve them in a bundle with its own CA.
         let pinned = try PublicKeyPin.all(in: unverified.caPEM).filter { hashes.contains($0.hash) }
-        let remedy = "run `martlet token create --print-join-command` on the control plane"
+        let remedy = "run \(command: .createToken()) on the control plane"
         guard !pinned.isEmpty else {
             throw BootstrapError(
                 .badOption,
@@ -89,9 +90,9 @@ package struct ClusterInfo {
         self.data[token.signatureKey] == token.signature(of: self.data["kubeconfig"] ?? "")
     }
 
-    /// Waits until `cluster-info` is signed with the token, and returns the `martlet join` command that uses it.
+    /// Waits until `cluster-info` is signed with the token, and returns the arguments of `martlet` that join with it.
     package static func joinCommand(for record: BootstrapToken.Record, _ client: KubernetesClient) async throws
-        -> String
+        -> [String]
     {
         let token = record.token
         var info = try await ClusterInfo(client)
@@ -102,8 +103,8 @@ package struct ClusterInfo {
             try await SystemWallClock().sleep(for: .milliseconds(20))
             info = try await ClusterInfo(client)
         }
-        let hashes = try PublicKeyPin.all(in: info.caPEM).map { " --discovery-token-ca-cert-hash \($0.hash)" }
-        return "martlet join \(info.server.trimmingPrefix("https://")) --token \(token.text)" + hashes.joined()
+        let hashes = try PublicKeyPin.all(in: info.caPEM).flatMap { ["--discovery-token-ca-cert-hash", $0.hash] }
+        return ["join", String(info.server.trimmingPrefix("https://")), "--token", token.text] + hashes
     }
 }
 

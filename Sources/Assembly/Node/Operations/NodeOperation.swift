@@ -2,6 +2,7 @@ internal import Core
 internal import Linux
 internal import NodeConfiguration
 internal import Reporting
+internal import Settings
 internal import Supervision
 
 /// An operation that owns its node: it holds the lock of the `OperationJournal`, and writes each step there before it
@@ -129,12 +130,13 @@ package final class NodeOperation {
 
     /// Returns a command line as a shell command that works in any directory. Blocks.
     static func command(resuming words: [String]) -> String {
-        let arguments = words.dropFirst().filter { !Self.confirmationFlags.contains($0) }.map(RemedyStep.quoted)
-        let fitted = SuggestedCommands.current.fitted(command: (["martlet"] + arguments).joined(separator: " "))
-        let command = "\(RemedyStep.quoted(words.first ?? "martlet")) \(fitted.cut(at: " ").tail ?? "")"
+        var arguments = words.dropFirst().filter { !Self.confirmationFlags.contains($0) }
+        let namesNode = arguments.contains { ["--cluster", "--data-dir"].contains($0.cut(at: "=").head) }
+        if let cluster = ChosenCluster.name, !namesNode { arguments = SuggestedCommand.naming(cluster, in: arguments) }
+        let command = ([words.first ?? "martlet"] + arguments).map(SuggestedCommand.quoted).joined(separator: " ")
         let values = words.map { $0.hasPrefix("--") ? $0.cut(at: "=").tail ?? "" : $0 }
         guard values.contains(where: { !$0.hasPrefix("/") && Files.exists($0) }), let place = CurrentProcess.directory
         else { return command }
-        return "cd \(RemedyStep.quoted(place)) && \(command)"
+        return "cd \(SuggestedCommand.quoted(place)) && \(command)"
     }
 }

@@ -1,3 +1,4 @@
+internal import NodeState
 internal import Reporting
 
 /// An operation as the `OperationJournal` has it. It does no I/O.
@@ -78,7 +79,7 @@ package struct OperationEntry: Codable, Equatable, Sendable {
         return finding
     }
 
-    private static func abandon(in dataDirectory: String) -> RemedyStep { .martlet("abandon", in: dataDirectory) }
+    private static func abandon(in dataDirectory: String) -> RemedyStep { .martlet(.abandon, in: dataDirectory) }
 }
 
 extension OperationEntry.Kind {

@@ -54,7 +54,7 @@ package struct OperationJournal: Sendable {
         guard let backup = self.restoreMark.lines.first, !entries.contains(where: { $0.kind == .restore }) else {
             return entries
         }
-        let command = RemedyStep.martlet("restore \(RemedyStep.quoted(backup))", in: self.directory).command
+        let command = RemedyStep.martlet(.restore(backup: backup), in: self.directory).command
         return entries + [OperationEntry(kind: .restore, command: command, step: "restore", outcome: .unstartable)]
     }
 

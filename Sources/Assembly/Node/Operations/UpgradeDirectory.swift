@@ -25,6 +25,8 @@ package struct UpgradeDirectory: Sendable {
     package var log: String { "\(self.path)/log" }
     /// A file that exists while a step waits for the confirmation. Whoever removes it has decided.
     package var unconfirmedMarker: String { "\(self.path)/unconfirmed" }
+    /// A file that is made before a step begins, and that the step removes when it ends, with or without success.
+    package var unfinishedMarker: String { "\(self.path)/unfinished" }
 
     /// Returns the path of a program that was received.
     package func program(_ digest: String) -> String { "\(self.programs)/\(digest)/martlet" }

@@ -2,8 +2,11 @@ internal import Core
 internal import Linux
 internal import Logging
 internal import NodeConfiguration
+internal import NodeState
 internal import Proxy
+internal import Reporting
 internal import Runtime
+internal import Supervision
 
 extension NodeContext {
     /// Takes the usual paths, before any component starts. The node does without one that it cannot have.
@@ -15,7 +18,9 @@ extension NodeContext {
         await self.logger.attempt { try paths.takeNetworkNamespaces() }
         await self.logger.attempt { try paths.takeNetworkConfiguration() }
         guard hasPods, !paths.hasKubelet, !paths.isKubeletTaken else { return }
-        self.logger.notice("keeping volumes and logs in the data directory until the next boot or `martlet stop --all`")
+        self.logger.notice(
+            "keeping volumes and logs in the data directory until the next boot or \(command: .stop(.all))"
+        )
     }
 
     /// Keeps the files at the usual paths, and records an event for each new conflict, until the task is cancelled.

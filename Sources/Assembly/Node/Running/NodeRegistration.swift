@@ -1,4 +1,5 @@
 internal import Core
+internal import DesiredObjects
 internal import Documents
 internal import Identity
 internal import Kubelet
@@ -12,6 +13,7 @@ internal import Proxy
 internal import Reporting
 internal import Runtime
 internal import Settings
+internal import Supervision
 
 /// A node's own Node object in a cluster of several: the source of its pod CIDR, and the place where it reports which
 /// keys it uses.

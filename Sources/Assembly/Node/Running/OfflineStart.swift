@@ -3,6 +3,7 @@ internal import KubernetesClient
 internal import Linux
 package import NodeConfiguration
 internal import NodeState
+internal import Supervision
 
 /// The start of a node whose API server is away, so that its static pods run. It uses the pod CIDR that it had last.
 package struct OfflineStart: Sendable {

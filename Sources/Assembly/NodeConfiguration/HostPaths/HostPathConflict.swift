@@ -46,7 +46,7 @@ package enum HostPathConflict: Codable, Hashable, Sendable {
                 .hostPathConflict,
                 "the pods' volumes are not below \(path), where CSI drivers and device plugins look for them",
                 cause: "it holds files that are not Martlet's, such as those of another kubelet",
-                remedy: "move them away, run `martlet stop --all`, and start Martlet again"
+                remedy: "move them away, run \(command: .stop(.all)), and start Martlet again"
             )
         case .earlierNetwork(let path):
             Finding(

@@ -3,6 +3,7 @@ internal import Linux
 internal import NodeState
 internal import Runtime
 internal import Settings
+internal import Supervision
 
 /// The paths at which DaemonSets and tools expect a node's files. Only the machine's own cluster uses them, and only
 /// as far as they are free. Its calls block.

@@ -50,7 +50,7 @@ package struct DataDiskRecord: Sendable {
         let hasNode = [keys, ClusterLayout.spareKeys(of: keys).path, self.flagsPath].contains(where: Files.exists)
         // An outdated copy may lie below the mount point, from before the data were moved to their disk.
         guard !hasNode || self.mountPoint == "/" else { return nil }
-        let anew = "run `martlet restore` or `martlet join`; to start with what is there, remove \(Self.file.path)"
+        let anew = "run \(command: .restore()) or `martlet join`; to start with what is there, remove \(Self.file.path)"
         return Finding(
             .diskMissing,
             "\(self.dataDirectory) is not on the disk that has held this machine's node",
@@ -67,7 +67,7 @@ package struct DataDiskRecord: Sendable {
     /// data directory is on that disk's mount point.
     package var warning: String? {
         guard let entry = self.entry, !entry.isWithoutDisk, entry.mountPoint != self.mountPoint else { return nil }
-        return "Warning: the disk that belongs at \(entry.mountPoint) is not mounted. The node will go on without the "
+        return "the disk that belongs at \(entry.mountPoint) is not mounted. The node will go on without the "
             + "data and volumes on it, which may be newer. To keep using them, mount that disk first."
     }
 

@@ -2,6 +2,7 @@ internal import Linux
 internal import NodeState
 internal import Reporting
 package import Settings
+internal import Supervision
 
 /// The file `.martlet`, which marks a directory as belonging to a cluster and records the settings of its last start:
 ///
@@ -79,8 +80,8 @@ extension ClusterOptions {
         else { return }
         throw BootstrapError(
             .badOption,
-            "the node's data are in \(former), and there are none in \(self.dataDirectory). To move them, run `martlet "
-                + "stop --all` and move that directory. A second cluster needs its own --state-dir"
+            "the node's data are in \(former), and there are none in \(self.dataDirectory). To move them, run "
+                + "\(command: .stop(.all)) and move that directory. A second cluster needs its own --state-dir"
                 + self.settings.$stateDirectory.note
         )
     }
@@ -143,7 +144,7 @@ extension ClusterOptions {
             throw BootstrapError(
                 .badOption,
                 "the cluster on this machine was made with \(setting.flag) \(descriptor.form.text(of: value)), "
-                    + "which cannot change: give that value, or `martlet reset` deletes the cluster for good"
+                    + "which cannot change: give that value, or \(command: .reset) deletes the cluster for good"
                     + setting.note
             )
         }

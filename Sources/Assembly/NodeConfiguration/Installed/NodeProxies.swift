@@ -2,6 +2,7 @@ internal import Core
 internal import KubernetesClient
 internal import Linux
 package import NodeState
+package import Reporting
 internal import Supervision
 package import Transport
 
@@ -46,7 +47,7 @@ package struct NodeProxies {
     }
 
     /// The lines that tell at a start which proxies are used. They contain no credentials.
-    package var summary: [String] {
+    package var summary: [ConsoleEvent] {
         let settings = self.settings
         let given = ProxySettings(environment: CurrentProcess.environment(_:))
         let exempt = settings.variables["NO_PROXY"]?.nonEmpty.map { " and \($0)" } ?? ""
@@ -55,10 +56,13 @@ package struct NodeProxies {
             let source = given.variables[name] == nil ? "\(name) in \(file.path)" : name
             do throws(TransportError) {
                 return try settings.proxy(in: name).map {
-                    "Proxy for \(scheme): \($0), except for the cluster itself\(exempt) (\(source))"
+                    ConsoleEvent(
+                        .text,
+                        "Proxy for \(scheme): \($0), except for the cluster itself\(exempt) (\(source))"
+                    )
                 }
             } catch {
-                return "Warning: \(scheme) requests to other machines will fail: \(error) (\(source))"
+                return ConsoleEvent(.warning, "\(scheme) requests to other machines will fail: \(error) (\(source))")
             }
         }
     }

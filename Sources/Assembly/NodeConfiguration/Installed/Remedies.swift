@@ -34,27 +34,26 @@ package struct Remedies: Codable, Sendable {
     /// True for a node of `martlet up --nodes`.
     package var isLocalNode: Bool { self.dataDirectory.hasSuffix("/nodes/\(self.nodeName)") }
 
-    package var start: RemedyStep { self.isService ? .run("systemctl restart martlet") : self.martlet("up --detach") }
-    package var restart: [RemedyStep] { self.isService ? [self.start] : [self.martlet("stop"), self.start] }
+    package var start: RemedyStep { self.isService ? .run("systemctl restart martlet") : self.martlet(.up(.detach)) }
+    package var restart: [RemedyStep] { self.isService ? [self.start] : [self.martlet(.stop()), self.start] }
 
     /// The steps that make a new cluster of this node's store. A node whose store has failed may still be running,
     /// and only a start can be forced.
     /// - Parameter consequence: a clause that says what the forced start costs, if anything.
     package func forcedStart(which consequence: String? = nil) -> [RemedyStep] {
-        var forced = self.martlet("up --detach --force-new-cluster")
+        var forced = self.martlet(.up(.forceNewCluster))
         if let consequence { forced.text = "\(forced.words), which \(consequence)" }
-        return [self.martlet("stop"), forced]
+        return [self.martlet(.stop()), forced]
     }
 
     /// The restore of the newest backup. Without one, the command has the placeholder `BACKUP`.
     package var restore: RemedyStep {
-        let flag = self.backupKeyFile.map { " --key-file \(RemedyStep.quoted($0))" } ?? ""
-        return self.martlet("restore \(self.backup.map(RemedyStep.quoted) ?? "BACKUP")\(flag)")
+        self.martlet(.restore(backup: self.backup ?? "BACKUP", keyFile: self.backupKeyFile))
     }
 
     /// Returns the step that runs a subcommand of `martlet` for this node, or for another one.
-    package func martlet(_ arguments: String, on node: String? = nil) -> RemedyStep {
-        var step = RemedyStep.martlet(arguments, in: self.dataDirectory(of: node))
+    package func martlet(_ command: SuggestedCommand, on node: String? = nil) -> RemedyStep {
+        var step = RemedyStep.martlet(command, in: self.dataDirectory(of: node))
         step.node = node
         return step
     }
@@ -64,17 +63,17 @@ package struct Remedies: Codable, Sendable {
     ///   - node: the control plane that joins; nil for this one.
     ///   - sponsor: a control plane whose store has a quorum; nil for any that has.
     package func rejoin(_ node: String? = nil, through sponsor: String?) -> [RemedyStep] {
-        var upload = self.martlet("certs upload", on: sponsor)
+        var upload = self.martlet(.uploadCertificates, on: sponsor)
         upload.isOnControlPlane = sponsor == nil ? true : nil
-        return [self.martlet("stop", on: node), upload, self.runPrinted(on: node)]
+        return [self.martlet(.stop(), on: node), upload, self.runPrinted(on: node)]
     }
 
     /// Returns the steps with which this worker gets new certificates.
     /// - Parameter trustsNewCA: true if the cluster has another CA than the one that the worker knows.
     package func rejoinAsWorker(trustsNewCA: Bool = false) -> [RemedyStep] {
-        var token = RemedyStep.run("martlet token create --node-name \(self.nodeName) --print-join-command")
+        var token = RemedyStep.run(.createToken(nodeName: self.nodeName))
         token.isOnControlPlane = true
-        return [self.martlet("stop"), token, self.runPrinted(adding: trustsNewCA ? ["--trust-new-ca"] : [])]
+        return [self.martlet(.stop()), token, self.runPrinted(adding: trustsNewCA ? ["--trust-new-ca"] : [])]
     }
 
     /// Returns the steps for a control plane whose own store is of no use.
@@ -87,7 +86,7 @@ package struct Remedies: Codable, Sendable {
         if let sponsor = (sound + answering).first(where: \.knowsLeader) { return self.rejoin(through: sponsor.name) }
         if self.isClusterServed == true { return self.rejoin(through: nil) }
         let heir = (sound.isEmpty ? answering : sound).max { ($0.revision ?? 0) < ($1.revision ?? 0) }?.name
-        let recovery = heir.map { [self.martlet("recover", on: $0)] + self.rejoin(through: $0) }
+        let recovery = heir.map { [self.martlet(.recover, on: $0)] + self.rejoin(through: $0) }
         let lastResort = recovery ?? salvage ?? [self.restore]
         let silent = others.filter { $0.failure != nil }.map { RemedyStep(action: .restoreMachine, node: $0.name) }
         guard silent.isEmpty else {
@@ -101,7 +100,7 @@ package struct Remedies: Codable, Sendable {
     private func runPrinted(on node: String? = nil, adding flags: [String] = []) -> RemedyStep {
         let directory = self.dataDirectory(of: node)
         let place =
-            directory == NodeSettings.defaults.dataDirectory ? [] : ["--data-dir", RemedyStep.quoted(directory)]
+            directory == NodeSettings.defaults.dataDirectory ? [] : ["--data-dir", SuggestedCommand.quoted(directory)]
         return RemedyStep(action: .runPrinted, node: node, arguments: (flags + place).joined(separator: " ").nonEmpty)
     }
 

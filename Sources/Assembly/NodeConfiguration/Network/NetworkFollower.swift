@@ -2,6 +2,7 @@ internal import Core
 internal import Linux
 package import Logging
 internal import NodeState
+internal import Reporting
 internal import Settings
 package import Supervision
 
@@ -104,16 +105,17 @@ package final class NetworkFollower {
 extension ClusterOptions {
     /// The steps that bring a node back whose machine no longer has its fixed address.
     package var lostAddressRemedy: String {
-        let start = "give the machine that address again, or run `martlet stop` and "
+        let start = "give the machine that address again, or run \(command: .stop()) and "
         guard self.role == .controlPlane else {
-            return start + "`martlet config unset node.ips`, and start the node again: it then follows its address"
+            return start
+                + "\(command: .unsetConfig(key: "node.ips")), and start the node again: it then follows its address"
         }
         let others = ClusterLayout(self).otherMembers.lines.count
         guard others > 0 else {
-            return start + "`martlet up --detach --node-ip NEW`. Workers that knew only the old address must then be "
-                + "stopped, and run the line of `martlet token create --print-join-command`"
+            return start + "\(command: .up(.newAddress)). Workers that knew only the old address must then be "
+                + "stopped, and run the line of \(command: .createToken())"
         }
-        let join = start + "the line that `martlet certs upload` prints on another control plane"
-        return others > 1 ? join : join + ". That one has no quorum alone, so run `martlet recover` there first"
+        let join = start + "the line that \(command: .uploadCertificates) prints on another control plane"
+        return others > 1 ? join : join + ". That one has no quorum alone, so run \(command: .recover) there first"
     }
 }

@@ -216,7 +216,7 @@ package struct ClusterConfiguration: Sendable {
             case (let place?, let entry?):
                 notes.append(
                     "\(key) is \(setting.form.text(of: entry.value)) from an earlier command, not what \(place) says; "
-                        + "`martlet config unset \(key)` goes back to that."
+                        + "\(command: .unsetConfig(key: key)) goes back to that."
                 )
             case (nil, nil)
             where saved.entries[setting] != nil && self.changed.contains(setting) && !self.isAsked(setting):

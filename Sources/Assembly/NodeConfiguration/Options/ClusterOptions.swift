@@ -187,7 +187,7 @@ package struct ClusterOptions: Sendable {
             throw BootstrapError(
                 .badOption,
                 "this machine has no \(self.podRange.family.rawValue) address that other nodes could reach: connect it "
-                    + "to a network, or use `martlet up` for a cluster of one node"
+                    + "to a network, or use \(command: .up()) for a cluster of one node"
             )
         }
         for (setting, range) in self.ranges {

@@ -239,7 +239,7 @@ extension KubeadmConfiguration {
             let lines = file.refused.map { "\n  - \($0)" }.joined()
             throw BootstrapError(.badOption, "\(path) has settings that cannot be honoured; remove them:\(lines)")
         }
-        for field in file.ignored { Console().line("Warning: \(path): \(field) is ignored") }
+        for field in file.ignored { Console().warning("\(path): \(field) is ignored") }
         return file
     }
 }

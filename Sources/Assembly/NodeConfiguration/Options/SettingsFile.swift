@@ -22,7 +22,7 @@ package enum SettingsFile {
     /// Reads the files. Only the one at the default path may be missing. All other problems stay in the document.
     package static func read(_ path: String) throws -> NodeDocument {
         guard path == Self.defaultPath || Files.exists(path) else {
-            let remedy = "name another, or forget a saved one with `martlet config unset config`"
+            let remedy = "name another, or forget a saved one with \(command: .unsetConfig(key: "config"))"
             throw BootstrapError(.file, "the configuration file \(path) does not exist: \(remedy)")
         }
         var settings = NodeDocument()

@@ -3,11 +3,6 @@ internal import Core
 /// A schedule that writes backups into a directory at an interval, and keeps only the newest ones.
 /// `BackupScheduler` follows it.
 package struct BackupSchedule: Hashable, Sendable {
-    /// The prefix of those output lines of `martlet backup` that are copied to the log.
-    package static let warningPrefix = "Warning: "
-    /// The end of the warning about a volume whose data are not on its node.
-    package static let lostVolumeSuffix = "its node had no data for it"
-
     package let directory: String
     package let intervalSeconds: Int64
     package let retention: Int

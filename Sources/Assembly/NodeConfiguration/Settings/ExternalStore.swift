@@ -111,7 +111,7 @@ package struct ExternalStore: SettingsSection {
         if let owner, owner.clusterID == id {
             let remedy =
                 "there, run `martlet move-store` again if it has not finished; any other control plane joins anew with "
-                + "the line of `martlet certs upload`"
+                + "the line of \(command: .uploadCertificates)"
             throw BootstrapError(.badOption, "\(self.name) \(owner.state.words): \(remedy)")
         }
         guard isNew else {
@@ -120,7 +120,7 @@ package struct ExternalStore: SettingsSection {
         }
         throw BootstrapError(
             .badOption,
-            "\(self.name) holds another cluster. To add a control plane to that one, run `martlet reset` and "
+            "\(self.name) holds another cluster. To add a control plane to that one, run \(command: .reset) and "
                 + "`martlet join --control-plane` here. A new cluster needs an etcd of its own"
         )
     }

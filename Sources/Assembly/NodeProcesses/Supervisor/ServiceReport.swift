@@ -1,4 +1,5 @@
 internal import Core
+internal import Reporting
 
 /// Decides what the supervisor tells systemd, in the assignments of sd_notify(3). It does no I/O.
 struct ServiceReport {
@@ -33,7 +34,7 @@ struct ServiceReport {
         let status: [String]
         switch state {
         case .starting(let names):
-            status = ["STATUS=Waiting for \(names.joined(separator: ", ")); `martlet status` says why"]
+            status = ["STATUS=Waiting for \(names.joined(separator: ", ")); \(command: .status) says why"]
             isUp = now - self.start >= Self.startTimeout
         case .ready: status = ["STATUS=Ready"]
         case .stopping(let hasFailed):

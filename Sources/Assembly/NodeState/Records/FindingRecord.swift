@@ -1,6 +1,7 @@
 internal import FoundationEssentials
 internal import Linux
 package import Reporting
+internal import Supervision
 
 /// The findings that a part of the node makes itself, in a file that `martlet status` reads.
 package struct FindingRecord: Sendable {

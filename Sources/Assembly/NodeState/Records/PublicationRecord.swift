@@ -54,7 +54,7 @@ package struct PublicationRecord: Codable, Equatable, Sendable {
                 "the nodes' port \(entry.mapping.nodePort) is not published at \(entry.mapping.place)",
                 cause: entry.failure,
                 remedy:
-                    "free that port, or add another to `martlet up --publish`, as HOST_PORT:\(entry.mapping.nodePort)"
+                    "free that port, or add another with \(command: .up(.publish(nodePort: entry.mapping.nodePort)))"
             )
         }
     }

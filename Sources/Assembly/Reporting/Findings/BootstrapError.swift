@@ -9,6 +9,7 @@ package struct BootstrapError: Error, Sendable, CustomStringConvertible {
         case badOption
         case notPermitted
         case file
+        case diskFull
         case notReady
         case process
     }
@@ -23,7 +24,7 @@ package struct BootstrapError: Error, Sendable, CustomStringConvertible {
     /// Makes an error of the given kind.
     package init(_ code: Code, _ message: String) {
         self.code = code
-        self.message = SuggestedCommands.current.fitted(text: message)
+        self.message = message
     }
 
     /// Makes an error whose remedy `martlet status` can show, too.
@@ -36,6 +37,11 @@ package struct BootstrapError: Error, Sendable, CustomStringConvertible {
         self.message
     }
 
+    /// True if an error of this or of a lower layer is due to a full disk.
+    package static func isForLackOfSpace(_ error: any Error) -> Bool {
+        (error as? SyscallError)?.isForLackOfSpace == true || (error as? BootstrapError)?.code == .diskFull
+    }
+
     /// Returns an error of a lower layer with a next step added. Errors that have their own are returned as they are.
     package static func advising(on error: any Error) -> any Error {
         if error is BootstrapError || error is ExitStatus || error is CancellationError {
@@ -46,8 +52,8 @@ package struct BootstrapError: Error, Sendable, CustomStringConvertible {
             case let failure? where failure.isForLackOfSpace: "Free some space on that disk"
             case let failure? where failure.isNotFound: "Check that path"
             case nil where error is StatusError || error is TransportError:
-                "See whether `martlet status` on the control plane finds it healthy"
-            default: "Fix that, with the help of `martlet check`"
+                "See whether \(command: .status) on the control plane finds it healthy"
+            default: "Fix that, with the help of \(command: .check)"
             }
         return BootstrapError(.process, "\(error)\n\(step), and run this command again.")
     }
@@ -55,12 +61,5 @@ package struct BootstrapError: Error, Sendable, CustomStringConvertible {
     /// Runs a command that sets a node up, and sees to it that each of its errors names a next step.
     package static func advising(_ command: () async throws -> Void) async throws {
         do { try await command() } catch { throw Self.advising(on: error) }
-    }
-}
-
-extension BootstrapError {
-    /// Returns the message of the error that another `martlet` has printed; nil if the output has none.
-    package static func message(in output: String) -> String? {
-        output.firstRange(of: "Error: ").map { String(output[$0.upperBound...]) }
     }
 }

@@ -1,5 +1,3 @@
-internal import KubernetesAPI
-
 /// One step of a finding's remedy, in a form that a program can follow. It does no I/O.
 package struct RemedyStep: Codable, Hashable, Sendable {
     /// The thing to do.
@@ -64,7 +62,7 @@ package struct RemedyStep: Codable, Hashable, Sendable {
     ) {
         self.action = action
         self.node = node
-        self.command = command.map(SuggestedCommands.current.fitted(command:))
+        self.command = command
         self.arguments = arguments
         self.path = path
         self.text = text
@@ -73,6 +71,9 @@ package struct RemedyStep: Codable, Hashable, Sendable {
     package static func run(_ command: String, on node: String? = nil) -> Self {
         Self(action: .run, node: node, command: command)
     }
+
+    /// Returns the step that runs a command of Martlet's on the cluster that this process works on.
+    package static func run(_ command: SuggestedCommand) -> Self { .run(command.line()) }
 
     package static func manual(_ text: String) -> Self { Self(action: .manual, text: text) }
 
@@ -130,13 +131,5 @@ package struct RemedyStep: Codable, Hashable, Sendable {
         case .deleteObjects: "delete objects that you do not need"
         case .wait, .manual: "wait"
         }
-    }
-}
-
-extension RemedyStep {
-    /// Returns a path as a shell reads it.
-    package static func quoted(_ path: String) -> String {
-        let isPlain = path.utf8.allSatisfy { NameRules.isAlphanumeric($0) || "/._-".utf8.contains($0) }
-        return isPlain ? path : "'\(path.replacing("'", with: "'\\''"))'"
     }
 }

@@ -1,8 +1,8 @@
 internal import Core
 
-/// Follows the steps that a starting node prints, and decides how long to wait for it. It does no I/O.
+/// Follows the steps that a starting node reports, and decides how long to wait for it. It does no I/O.
 package struct StartProgress {
-    package static let whereToLook = "`martlet status` shows what is missing, and `martlet logs` why"
+    package static var whereToLook: String { "\(command: .status) shows what is missing, and \(command: .logs()) why" }
     /// The time after which a start that finishes no step counts as stuck, unless the machine is busy.
     private static let stepTime = Duration.seconds(120)
     /// The limit for the whole start, since steps that are repeated for ever look like progress.
@@ -22,15 +22,13 @@ package struct StartProgress {
         self.slowSteps.isEmpty ? "its processes to start" : self.slowSteps.sorted().joined(separator: " and ")
     }
 
-    /// Takes note of a line of the node's output.
-    package mutating func read(_ line: String, now: Instant) {
-        guard let (name, isSlow) = Console.step(in: line) else { return }
-        if isSlow {
-            self.slowSteps.insert("the step \"\(name)\"")
-        } else {
-            self.slowSteps.remove("the step \"\(name)\"")
-            self.lastStep = now
-        }
+    /// Takes note of an event of the node.
+    package mutating func read(_ event: ConsoleEvent, now: Instant) {
+        guard let name = event.step else { return }
+        if event.kind == .stepSlow { self.slowSteps.insert("the step \"\(name)\"") }
+        guard event.kind == .stepDone else { return }
+        self.slowSteps.remove("the step \"\(name)\"")
+        self.lastStep = now
     }
 
     /// True if there is no point in waiting any longer.

@@ -5,7 +5,7 @@ package import Reporting
 package enum HostRequirements {
     /// Throws an error that says what to do if this process lacks a prerequisite.
     /// - Parameter otherwise: the advice for somebody who does not want to be root.
-    package static func check(otherwise: String = "`martlet up --detach` starts a cluster of your own")
+    package static func check(otherwise: String = "\(command: .up(.detach)) starts a cluster of your own")
         throws(BootstrapError)
     {
         guard getuid() == 0 else {

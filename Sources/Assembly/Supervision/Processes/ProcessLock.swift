@@ -38,8 +38,8 @@ package struct ProcessLock {
             guard flock(number, LOCK_SH | LOCK_NB) == 0 else {
                 throw BootstrapError(
                     .process,
-                    "another process has begun to run this cluster: `martlet up --detach` waits for it, and "
-                        + "`martlet stop` ends it"
+                    "another process has begun to run this cluster: \(command: .up(.detach)) waits for it, and "
+                        + "\(command: .stop()) ends it"
                 )
             }
             flock(number, LOCK_UN)
@@ -84,12 +84,12 @@ package struct ProcessLock {
             if clock.steady() > deadline {
                 guard process == asked else {
                     let state = "the node belongs to process \(process), which this command has not started"
-                    throw BootstrapError(.process, "\(state), and so was left alone: see `martlet status`")
+                    throw BootstrapError(.process, "\(state), and so was left alone: see \(command: .status)")
                 }
                 kill(process, SIGKILL)
             }
             guard clock.steady() < deadline + Self.endTime else {
-                let remedy = "bring back the disk that `martlet status` names, and run this command again"
+                let remedy = "bring back the disk that \(command: .status) names, and run this command again"
                 throw BootstrapError(.process, "a process of the node waits for a disk, and cannot be ended: \(remedy)")
             }
             try await clock.sleep(for: .milliseconds(20))

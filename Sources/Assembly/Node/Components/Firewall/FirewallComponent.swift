@@ -1,4 +1,5 @@
 internal import Core
+internal import DesiredObjects
 internal import KubernetesAPI
 internal import KubernetesClient
 internal import Linux
@@ -8,6 +9,7 @@ package import NodeConfiguration
 internal import NodeState
 internal import Proxy
 internal import Settings
+internal import Supervision
 
 extension FirewallSection: NodeComponent {
     package var logNames: [String] { ["firewall"] }

@@ -9,6 +9,7 @@ internal import KubernetesClient
 package import NodeConfiguration
 internal import NodeState
 internal import Settings
+internal import Supervision
 
 extension BalancerSection: NodeComponent {
     package var logNames: [String] { ["load-balancers", "load-balancer-ports"] }

@@ -6,6 +6,7 @@ package import NodeConfiguration
 internal import NodeState
 internal import Runtime
 internal import Settings
+internal import Supervision
 
 extension LocalRegistrySection: NodeComponent {
     package var logNames: [String] { ["local-registry"] }

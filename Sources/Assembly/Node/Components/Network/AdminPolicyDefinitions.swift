@@ -1,3 +1,4 @@
+internal import DesiredObjects
 internal import Documents
 internal import KubernetesAPI
 internal import KubernetesClient

@@ -9,6 +9,7 @@ internal import NodeState
 internal import Proxy
 internal import Reporting
 internal import Runtime
+internal import Supervision
 
 /// The pod network: the pods' bridge, the routes between nodes, and the enforcement of NetworkPolicies.
 extension NetworkingSection: NodeComponent {

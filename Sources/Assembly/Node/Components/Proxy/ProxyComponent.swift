@@ -2,6 +2,7 @@ internal import Linux
 internal import NodeConfiguration
 internal import Proxy
 internal import Settings
+internal import Supervision
 
 extension ProxySection: NodeComponent {
     package var logNames: [String] { ["proxy"] }

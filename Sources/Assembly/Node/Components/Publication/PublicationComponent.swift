@@ -4,6 +4,7 @@ internal import NodeState
 package import Reporting
 internal import Runtime
 internal import Settings
+internal import Supervision
 
 /// A node in a `PrivateNetwork` publishes its ports itself. Those of local nodes are published by their host.
 extension LocalNodesSection: NodeComponent {

@@ -3,6 +3,7 @@ internal import KubernetesClient
 package import NodeConfiguration
 package import Reporting
 internal import Runtime
+internal import Supervision
 
 extension RuntimeSection: NodeComponent {
     package var logNames: [String] { ["runtime", "images"] }

@@ -4,10 +4,12 @@ package import DesiredObjects
 internal import KubernetesAPI
 package import KubernetesClient
 package import NodeConfiguration
+internal import NodeState
 internal import NodeTunnel
 package import Proxy
 package import Reporting
 internal import Settings
+internal import Supervision
 internal import Transport
 
 extension TunnelSection: NodeComponent {
@@ -92,7 +94,7 @@ extension TunnelSection: NodeComponent {
         let findings: [(names: [String], what: String, remedy: String)] = [
             (
                 silent, "the API server cannot reach these Ready nodes, so logs and exec fail there",
-                "if they run, see `martlet logs tunnel` on them, or open the kubelet's TCP port"
+                "if they run, see \(command: .logs("tunnel")) on them, or open the kubelet's TCP port"
             ),
             (
                 hidden.map(\.name), "these nodes are behind NAT, which the pod network does not cross",

@@ -10,7 +10,7 @@ package struct ProgramState: Codable, Sendable {
 
     /// The keys are those that earlier versions send and expect.
     private enum CodingKeys: String, CodingKey {
-        case digest, version, activity, availableBytes, report
+        case digest, version, activity, availableBytes, report, wasInterrupted
         case isProvisional = "isOnTrial"
         case exclusion = "refusal"
         case blocker = "obstacle"
@@ -31,6 +31,8 @@ package struct ProgramState: Codable, Sendable {
     package var availableBytes = UInt64.max
     /// The last lines that the last step has printed.
     package var report: [String] = []
+    /// True if the last step has not come to its end, as after a reboot; nil from a version that cannot tell.
+    package var wasInterrupted: Bool?
 
     package init(digest: String, version: String) {
         self.digest = digest

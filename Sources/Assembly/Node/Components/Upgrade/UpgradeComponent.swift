@@ -31,7 +31,7 @@ extension UpgradeSection: NodeComponent {
             let program = Files.linkTarget("/proc/\(process)/exe"), directory.isProvisional(program)
         else { return [] }
         let what = "an upgrade is not finished, and a reboot would bring back \(directory.installedPath(of: program))"
-        let remedy = "unless it is still running, repeat `martlet upgrade apply --all-nodes` on a control plane"
+        let remedy = "unless it is still running, repeat \(command: .upgrade(allNodes: true)) on a control plane"
         return [Finding(.upgradeUnfinished, what, remedy: remedy)]
     }
 }

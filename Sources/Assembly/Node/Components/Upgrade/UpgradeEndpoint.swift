@@ -110,6 +110,7 @@ final class UpgradeEndpoint: Sendable {
         if try self.directory.lock() == nil {
             state.activity = Files.exists(self.directory.unconfirmedMarker) ? .awaitingConfirmation : .working
         }
+        state.wasInterrupted = state.activity == .idle && Files.exists(self.directory.unfinishedMarker)
         let lines = String(decoding: (try? Files.read(self.directory.log)) ?? [], as: UTF8.self).parts("\n")
         state.report = lines.suffix(Self.reportLinesMax).map { String($0.prefix(1000)) }
         return state
@@ -166,6 +167,7 @@ final class UpgradeEndpoint: Sendable {
         else { throw BootstrapError(.badOption, "this version does not know that step") }
         let lock = try self.lock()
         try Files.remove(self.directory.unconfirmedMarker)
+        try Files.replace(self.directory.unfinishedMarker, with: [])
         let log = try Descriptor(path: self.directory.log, [.writeOnly, .create, .truncate], mode: 0o600)
         let arguments = ["upgrade", "step"] + words + ["--data-dir", self.options.dataDirectory]
         var child = Program(path: Program.ownFile).child(arguments)

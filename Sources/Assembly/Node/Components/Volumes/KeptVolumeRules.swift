@@ -36,7 +36,7 @@ package enum KeptVolumeRules {
     package static func checkIsNotBeingRestored(_ options: ClusterOptions) throws {
         let directories = [options.dataDirectory, options.hostDirectory].compactMap(\.self)
         guard directories.contains(where: { OperationJournal(dataDirectory: $0).isRestoring }) else { return }
-        let text = "a restore is running or unfinished, and may need all copies of volumes: see `martlet status`"
+        let text = "a restore is running or unfinished, and may need all copies of volumes: see \(command: .status)"
         throw BootstrapError(.notReady, text)
     }
 }

@@ -1,4 +1,5 @@
 internal import Core
+internal import DesiredObjects
 internal import Documents
 internal import KubernetesAPI
 internal import KubernetesClient

@@ -59,7 +59,7 @@ extension VolumeReport {
         let homes = Set(self.volumes.values.compactMap(\.localNode))
         return self.inventory.failures.filter { homes.contains($0.key) }.sorted { $0.key < $1.key }.map { node, error in
             let step = RemedyStep.wait(
-                "if this lasts, see `martlet status` and `martlet logs local-volumes` on \(node)"
+                "if this lasts, see \(command: .status) and \(command: .logs("local-volumes")) on \(node)"
             )
             return Finding(.volumeWaiting, "the node \(node) does not list its volumes", cause: error, steps: [step])
         }
@@ -290,9 +290,9 @@ extension RemedyStep {
 
     fileprivate static func restoreOfVolumes(on node: String, seenFrom options: ClusterOptions) -> RemedyStep {
         let own = node == options.nodeName ? options.dataDirectory : NodeSettings.defaults.dataDirectory
-        let command = RemedyStep.martlet("restore BACKUP", in: options.hostDirectory ?? own).command ?? ""
+        let command = RemedyStep.martlet(.restore(), in: options.hostDirectory ?? own).command ?? ""
         return .manual(
-            "run `\(command)` on their node, with the last backup that has them; `martlet backup verify` says what a "
+            "run `\(command)` on their node, with the last backup that has them; \(command: .verifyBackup) says what a "
                 + "backup holds"
         )
     }

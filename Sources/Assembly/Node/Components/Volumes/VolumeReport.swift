@@ -50,7 +50,7 @@ package struct VolumeReport: Sendable {
             throw BootstrapError(.badOption, "no node lists its volumes while --local-volumes is false")
         }
         guard options.localShape != nil || ProcessLock.holder(path: ClusterLayout(options).pidFile) != nil else {
-            throw BootstrapError(.notReady, "the control plane is not running: `martlet up --detach` starts it")
+            throw BootstrapError(.notReady, "the control plane is not running: \(command: .up(.detach)) starts it")
         }
     }
 
@@ -64,7 +64,7 @@ package struct VolumeReport: Sendable {
     /// - Throws: `BootstrapError` if no node that answers has it.
     package func copy(named name: String) throws -> PlacedCopy {
         guard let copy = self.copies.first(where: { $0.name == name }) else {
-            throw BootstrapError(.badOption, "there is no copy \(name): `martlet volume list` shows their names")
+            throw BootstrapError(.badOption, "there is no copy \(name): \(command: .listVolumes) shows their names")
         }
         return copy
     }
@@ -108,12 +108,12 @@ package struct VolumeReport: Sendable {
     /// Returns the command that gives a copy's data to its claim.
     package func recovery(of placed: PlacedCopy) -> RemedyStep {
         let claim = self.claim(of: placed).nonEmpty ?? "NAMESPACE/NAME"
-        return .martlet("volume revive \(claim) --copy \(placed.name)", in: self.commandDirectory)
+        return .martlet(.recoverVolume(claim: claim, copy: placed.name), in: self.commandDirectory)
     }
 
     /// Returns the command that erases a copy.
     func erasure(of placed: PlacedCopy) -> RemedyStep {
-        .martlet("volume erase --copy \(placed.name)", in: self.commandDirectory)
+        .martlet(.eraseVolume(copy: placed.name), in: self.commandDirectory)
     }
 
     /// The data directory for commands. Those of a local node are run on its host.

@@ -29,7 +29,9 @@ enum WaitingClaims {
             guard !own.contains(where: { VolumeBinding.mayMount($0, generation: generation) }) else { continue }
             if own.isEmpty { missing.append(claim) } else { waiting.append(claim) }
         }
-        let advice = RemedyStep.wait("see `martlet status` on a control plane, which compares the copies of all nodes")
+        let advice = RemedyStep.wait(
+            "see \(command: .status) on a control plane, which compares the copies of all nodes"
+        )
         return (missing.isEmpty ? [] : [Finding(missing: missing, on: options.nodeName, seenFrom: options)])
             + waiting.map { Finding(.volumeWaiting, "pods wait for the volume of the claim \($0)", steps: [advice]) }
     }
