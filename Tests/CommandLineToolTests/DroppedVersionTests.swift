@@ -86,10 +86,10 @@ struct DroppedVersionTests {
         let json: JSONValue = ["metadata": ["name": "data", "annotations": annotations], "spec": ["volumeName": "v"]]
         let claim = Manifest(resource: ServedResource(CoreV1.PersistentVolumeClaim.self), json: json)
         let server = FakeServer { $0.path.contains("history=true") ? ["changes": []] : nil }
-        var revived = CoreV1.PersistentVolumeClaim()
-        try await ClaimRevival(claim, at: 5, server.session).prepare(&revived)
+        var recreated = CoreV1.PersistentVolumeClaim()
+        try await ClaimRecovery(claim, at: 5, server.session).prepare(&recreated)
         let expected = [LocalCSIDriver.formerVolumeKey: "v", VolumeAnnotation.selectedNode: "b"]
-        #expect(revived.metadata.annotations == expected)
+        #expect(recreated.metadata.annotations == expected)
     }
 
     @Test func aChartBringsBackTheClaimsOfADroppedStatefulSet() async throws {
@@ -104,7 +104,7 @@ struct DroppedVersionTests {
         let pasts = ["persistentvolumeclaims": Past(then: claims), "statefulsets": Past(dropped: ["db"])]
         let server = FakeServer { Self.answer($0, from: pasts) }
         let writer = try UndoCommand.parse(["helmchart/shop"]).writer(server.session, manager: "test")
-        let found = try await Reviver(writer: writer, revision: 5).deletedClaims(of: chart, replacing: nil)
+        let found = try await ObjectRestorer(writer: writer, revision: 5).deletedClaims(of: chart, replacing: nil)
         #expect(found.map(\.name) == ["data-db-0"])
     }
 

@@ -70,13 +70,13 @@ final class FakeServer: APITransport, OutputStreams {
             case .create:
                 let name = body?["metadata"]?["name"]?.string ?? ""
                 guard name == name.lowercased() else {
-                    return Self.refusal(StatusError(.badRequest, "\(name) is no name"), request)
+                    return Self.failure(StatusError(.badRequest, "\(name) is no name"), request)
                 }
                 state.objects["\(path)/\(name)"] = body
                 return Self.answer(201, body ?? .null, request)
             default:
                 guard let object = state.objects[path] else {
-                    return Self.refusal(StatusError.notFound(resource, request.name ?? ""), request)
+                    return Self.failure(StatusError.notFound(resource, request.name ?? ""), request)
                 }
                 if request.verb == .delete { state.objects[path] = nil }
                 if request.verb == .patch(.merge), let body { state.objects[path] = Patch.merge(body, into: object) }
@@ -85,7 +85,7 @@ final class FakeServer: APITransport, OutputStreams {
         }
     }
 
-    private static func refusal(_ error: StatusError, _ request: APIRequest) -> APIResponse {
+    private static func failure(_ error: StatusError, _ request: APIRequest) -> APIResponse {
         let status = (try? JSONParser.parse(error.status.json())) ?? .null
         return Self.answer(error.code, status, request)
     }

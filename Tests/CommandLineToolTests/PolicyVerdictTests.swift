@@ -29,7 +29,7 @@ struct PolicyVerdictTests {
             Array("spec: {podSelector: {}, policyTypes: [Ingress], ingress: \(rules)}".utf8)
         )
         let policy = Manifest(resource: try ServedResources.builtIn.resource(named: "netpol"), json: json)
-        #expect(verdict.obstacles(among: [policy], .ingress).isEmpty == allow)
-        #expect(verdict.obstacles(among: [policy], .egress).isEmpty)
+        #expect(verdict.blockers(among: [policy], .ingress).isEmpty == allow)
+        #expect(verdict.blockers(among: [policy], .egress).isEmpty)
     }
 }

@@ -66,7 +66,7 @@ extension CommandError {
             ? "\(text): \(causes[0])" : "\(text): \n" + causes.map { "* \($0)" }.joined(separator: "\n")
     }
 
-    static func describe(refusal error: StatusError) -> String {
+    static func describe(fromServer error: StatusError) -> String {
         "Error from server (\(error.status.reason)): \(error.status.message)"
     }
 
@@ -80,7 +80,7 @@ extension CommandError {
             "error: You must be logged in to the server (\(error.message))"
         case let error as ClientError: Self.describe(CommandError(wording: error))
         case let error as SelectorError: "error: " + error.message
-        case let error as StatusError: Self.describe(refusal: error)
+        case let error as StatusError: Self.describe(fromServer: error)
         case let error as SyscallError:
             "error: \(error.call) \(error.object): \(ErrorNumber.text(error.errno).lowercased())"
         case let error as BrokenStream: "error: " + error.message
@@ -107,7 +107,7 @@ struct CommandFailures: Error, CustomStringConvertible {
         self.errors.map { error in
             switch error {
             case let error as CommandError: error.message
-            case let error as StatusError: CommandError.describe(refusal: error)
+            case let error as StatusError: CommandError.describe(fromServer: error)
             // Nested errors are formatted as Go formats an aggregate's members.
             case let inner as CommandFailures:
                 inner.errors.count == 1 ? inner.texts.joined() : "[\(inner.texts.joined(separator: ", "))]"

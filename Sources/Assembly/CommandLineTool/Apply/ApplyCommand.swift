@@ -91,10 +91,10 @@ struct ApplyCommand: ChangingCommand {
             return (try await writer.send(.patch(patch.type), live, patch: patch.json), "configured")
         } catch let error as StatusError where self.force && (error.isInvalid || error.isConflict) {
             // The object is deleted only if the server has nothing against the new one but that it exists.
-            var trial = writer
-            trial.dryRun = .server
+            var dryRunWriter = writer
+            dryRunWriter.dryRun = .server
             do {
-                _ = try await trial.create(manifest)
+                _ = try await dryRunWriter.create(manifest)
             } catch let error as StatusError where error.isAlreadyExists {
                 try await writer.delete(live, as: self.deletion, waits: true)
             }

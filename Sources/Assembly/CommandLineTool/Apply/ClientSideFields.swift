@@ -31,12 +31,12 @@ struct ClientSideFields {
         guard self.writer.manager == "kubectl", let last = object.lastApplied else {
             return try await object.live(in: self.writer.session) ?? object
         }
-        var keeper = self.writer
+        var annotationWriter = self.writer
         var part = JSONValue.null
-        keeper.manager = "kubectl-last-applied"
+        annotationWriter.manager = "kubectl-last-applied"
         for path in ["apiVersion", "kind", "metadata.name"] { part[at: path] = object.json[at: path] }
         part[at: "metadata.annotations", key: Manifest.lastAppliedKey] = .string(last)
-        return try await keeper.send(.patch(.apply), object, patch: part)
+        return try await annotationWriter.send(.patch(.apply), object, patch: part)
     }
 
     private func rewriteManagers(of object: Manifest) async throws {

@@ -57,7 +57,7 @@ struct DeleteCommand: SessionCommand {
         for (object, isListed) in objects {
             do {
                 if let uid = try await writer.delete(object, options: options) { leaving.append((object, uid)) }
-                let report = object.deletionReport(isForced: self.force) + self.dryRun.remark
+                let report = object.deletionReport(isForced: self.force) + self.dryRun.note
                 session.terminal.write(lines: [self.output == nil ? report : object.title])
             } catch let error as StatusError where error.isNotFound && (self.ignoreNotFound || isListed) {
                 continue

@@ -26,10 +26,10 @@ struct DrainCommand: SessionCommand {
     @Option(name: .long, help: "Time to wait for each node before giving up, as 5m; 0s for ever.") var timeout = "0s"
 
     /// A kind of pod that is evicted, or left, only if a flag says so.
-    private enum Obstacle: CaseIterable {
+    private enum Blocker: CaseIterable {
         case daemonSet, localStorage, unmanaged
 
-        var refusal: String {
+        var error: String {
             switch self {
             case .daemonSet: "DaemonSet-managed Pods (use --ignore-daemonsets to ignore)"
             case .localStorage: "Pods with local storage (use --delete-emptydir-data to override)"
@@ -69,13 +69,13 @@ struct DrainCommand: SessionCommand {
             try await SystemWallClock().withTimeout(timeout > .zero ? timeout : nil, throwing: late) {
                 try await withThrowingTaskGroup(of: Void.self) { group in
                     for pod in pods {
-                        if removal.evicts { session.terminal.write("evicting pod \(pod.key)\(dryRun.remark)\n") }
+                        if removal.evicts { session.terminal.write("evicting pod \(pod.key)\(dryRun.note)\n") }
                         group.addTask { try await removal.remove(pod, in: session) }
                     }
                     for _ in pods { try await group.next() }
                 }
             }
-            session.terminal.write("node/\(node) drained\(dryRun.remark)\n")
+            session.terminal.write("node/\(node) drained\(dryRun.note)\n")
         }
     }
 
@@ -87,25 +87,25 @@ struct DrainCommand: SessionCommand {
             let lateness = pod.metadata.deletionTimestamp.map { now.minus($0.seconds) } ?? 0
             return !pod.isMirror && (self.skipWaitForDeleteTimeout <= 0 || lateness <= self.skipWaitForDeleteTimeout)
         }
-        let isAllowed: [Obstacle: Bool] = [
+        let isAllowed: [Blocker: Bool] = [
             .daemonSet: self.ignoreDaemonsets, .localStorage: self.deleteEmptydirData, .unmanaged: self.force,
         ]
-        var refusals: [String] = []
+        var errors: [String] = []
         var warnings: [String] = []
-        for obstacle in Obstacle.allCases {
-            let names = pods.filter(obstacle.applies).map { "\(ObjectKey($0.metadata))" }.joined(separator: ", ")
+        for blocker in Blocker.allCases {
+            let names = pods.filter(blocker.applies).map { "\(ObjectKey($0.metadata))" }.joined(separator: ", ")
             guard !names.isEmpty else { continue }
-            if isAllowed[obstacle] == true {
-                warnings.append("\(obstacle.warning): \(names)")
+            if isAllowed[blocker] == true {
+                warnings.append("\(blocker.warning): \(names)")
             } else {
-                refusals.append("cannot delete \(obstacle.refusal): \(names)")
+                errors.append("cannot delete \(blocker.error): \(names)")
             }
         }
-        guard refusals.isEmpty else {
-            throw CommandError("unable to drain node \"\(node)\":\n" + refusals.joined(separator: "\n"))
+        guard errors.isEmpty else {
+            throw CommandError("unable to drain node \"\(node)\":\n" + errors.joined(separator: "\n"))
         }
         if !warnings.isEmpty { session.terminal.writeError("Warning: \(warnings.joined(separator: "; "))\n") }
-        return pods.filter { !Obstacle.daemonSet.applies(to: $0) }
+        return pods.filter { !Blocker.daemonSet.applies(to: $0) }
     }
 }
 

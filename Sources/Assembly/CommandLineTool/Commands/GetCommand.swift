@@ -135,7 +135,7 @@ struct GetCommand: SessionCommand {
 
     /// Adds the resource and selectors to the message of a list request's BadRequest error.
     private func worded(_ error: any Error, _ query: ObjectSelection.Query) -> any Error {
-        guard let refusal = error as? StatusError, query.request.verb == .list, refusal.reason == .badRequest,
+        guard let rejection = error as? StatusError, query.request.verb == .list, rejection.reason == .badRequest,
             self.at == nil
         else {
             return error
@@ -143,7 +143,7 @@ struct GetCommand: SessionCommand {
         let what = "\"\(query.resource.resourceText)\""
         let selectors =
             "label selector \"\(self.selectors.selector)\", field selector \"\(self.selectors.fieldSelector)\""
-        return refusal.when(
+        return rejection.when(
             query.request.query.isEmpty ? "Unable to list \(what)" : "Unable to find \(what) that match \(selectors)"
         )
     }

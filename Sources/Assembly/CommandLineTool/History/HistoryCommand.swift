@@ -43,7 +43,7 @@ struct HistoryCommand: SessionCommand {
             try await session.historyExtent()
         }
         var selection = ObjectSelection(arguments: self.targets, selectors: self.selectors, listsByDefault: true)
-        var survey = try await Survey(&selection, session)
+        var defaults = try await DefaultSelection(&selection, session)
         let queries = try await selection.queries(session, failures: &failures)
         let end = self.revision ?? .max
         var changes: [PastChange] = []
@@ -51,13 +51,13 @@ struct HistoryCommand: SessionCommand {
             do {
                 changes += try await session.changes(query, since: start, until: end, count: self.limit + 1) { change in
                     self.revision.map { $0 == change.revision }
-                        ?? ((self.showStatus || change.isNotable) && survey?.includes(change.subject) != false)
+                        ?? ((self.showStatus || change.isNotable) && defaults?.includes(change.subject) != false)
                 }
             } catch {
-                if survey?.skip(query, after: error) != true { failures.append(error) }
+                if defaults?.skip(query, after: error) != true { failures.append(error) }
             }
         }
-        try survey?.finish()
+        try defaults?.finish()
         changes.sort { $0.revision < $1.revision }
         if changes.count > self.limit {
             session.terminal.writeError("There are earlier changes, which a larger --limit shows.\n")

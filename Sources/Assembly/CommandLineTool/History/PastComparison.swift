@@ -27,18 +27,18 @@ struct PastComparison {
         var selection = self.selection
         var failures = [any Error]()
         var outcome = Outcome()
-        var survey = try await Survey(&selection, self.session)
+        var defaults = try await DefaultSelection(&selection, self.session)
         for query in try await selection.queries(self.session, failures: &failures) {
             do {
                 let part = try await self.outcome(query, since: revision)
-                outcome.versions += part.versions.filter { self.includesAll || survey?.includes($0.object) != false }
+                outcome.versions += part.versions.filter { self.includesAll || defaults?.includes($0.object) != false }
                 outcome.dropped += part.dropped
             } catch {
-                guard survey?.skip(query, after: error) == true else { throw error }
+                guard defaults?.skip(query, after: error) == true else { throw error }
             }
         }
         try failures.throwAll()
-        try survey?.finish()
+        try defaults?.finish()
         return outcome
     }
 

@@ -44,7 +44,7 @@ struct UndoCommand: ChangingCommand {
         var presentUID: String?
 
         /// The end of the line that reports the undo.
-        var remark: String { self.change.map { ", undoing \($0.origin)" } ?? " as of revision \(self.revision)" }
+        var note: String { self.change.map { ", undoing \($0.origin)" } ?? " as of revision \(self.revision)" }
     }
 
     /// The versions of an existing object around an undo.
@@ -93,8 +93,8 @@ struct UndoCommand: ChangingCommand {
             try await session.historyExtent()
         }
         if let moment, self.deleted {
-            var reviver = Reviver(writer: writer, revision: moment)
-            return try await reviver.reviveAll(self.targets, isClusterWide: self.allNamespaces)
+            var restorer = ObjectRestorer(writer: writer, revision: moment)
+            return try await restorer.recreateAll(self.targets, isClusterWide: self.allNamespaces)
         }
         let queries = try await ObjectSelection(arguments: self.targets).queries(session, failures: &failures)
         // Those that bring back their PVCs come last, since nothing of these would then be left to undo.
@@ -116,9 +116,9 @@ struct UndoCommand: ChangingCommand {
         guard let query = queries.first, queries.count == 1 else { throw CommandError("name one object") }
         let goal = try await self.lastChange(query, session)
         let writer = try self.writer(session, manager: Self.manager)
-        let reviver = Reviver(writer: writer, revision: goal.revision)
+        let restorer = ObjectRestorer(writer: writer, revision: goal.revision)
         let restoration = try await Self.restore(query, to: goal, by: writer) { plan in
-            guard let claim = try await reviver.deletedClaims(of: plan.after, replacing: plan.before).first else {
+            guard let claim = try await restorer.deletedClaims(of: plan.after, replacing: plan.before).first else {
                 return
             }
             throw CommandError("\(claim.title) has been deleted since; `\(MctlCommand.name) undo` brings it back, too")
@@ -138,19 +138,19 @@ struct UndoCommand: ChangingCommand {
             if let moment { try await Self.version(query, at: moment, session) } else {
                 try await self.lastChange(query, session)
             }
-        var reviver = Reviver(writer: writer, revision: goal.revision)
-        defer { writer.printer = reviver.writer.printer }
+        var restorer = ObjectRestorer(writer: writer, revision: goal.revision)
+        defer { writer.printer = restorer.writer.printer }
         let restoration = try await Self.restore(query, to: goal, by: writer) { plan in
-            try await reviver.reviveClaims(of: plan.after, replacing: plan.before)
+            try await restorer.recreateClaims(of: plan.after, replacing: plan.before)
         }
         guard let restoration else {
-            return try await reviver.revive(goal.former, remark: goal.remark)
+            return try await restorer.recreate(goal.former, note: goal.note)
         }
         let live = restoration.before
-        guard live.essence != restoration.after.essence else { return try reviver.writer.report(live, "unchanged") }
+        guard live.essence != restoration.after.essence else { return try restorer.writer.report(live, "unchanged") }
         let fields = live.summary(from: live.essence, to: restoration.after.essence).map { ": " + $0 } ?? ""
-        try reviver.writer.report(restoration.after, "restored\(goal.remark)\(fields)")
-        Self.warnOfObstacles(to: live, session)
+        try restorer.writer.report(restoration.after, "restored\(goal.note)\(fields)")
+        Self.warnOfBlockers(to: live, session)
     }
 
     private static func version(_ query: ObjectSelection.Query, at revision: Int64, _ session: Session) async throws
@@ -212,7 +212,7 @@ struct UndoCommand: ChangingCommand {
         }
     }
 
-    private static func warnOfObstacles(to object: Manifest, _ session: Session) {
+    private static func warnOfBlockers(to object: Manifest, _ session: Session) {
         if let title = object.controllerTitle {
             session.terminal.writeError("Warning: it belongs to \(title), which may change it back\n")
         }
@@ -226,10 +226,10 @@ struct UndoCommand: ChangingCommand {
     private static func explainSuccessor(of former: Manifest, at revision: Int64, _ session: Session) async throws {
         switch former.resource.objectPrefix {
         case "namespace":
-            let command = Reviver.command(finishing: former.name, at: revision)
+            let command = ObjectRestorer.command(finishing: former.name, at: revision)
             session.terminal.writeError("Warning: its deleted objects come back with \(command)\n")
         case "persistentvolumeclaim":
-            try await ClaimRevival.checkHasNoSuccessor(former, at: revision, session)
+            try await ClaimRecovery.checkHasNoSuccessor(former, at: revision, session)
         default: break
         }
     }
@@ -253,7 +253,7 @@ struct UndoCommand: ChangingCommand {
     private static func replacement(of live: Manifest, by wanted: Manifest) throws -> Manifest {
         var result = wanted.withBookkeeping(of: live.json)
         if live.isClaim, case let claim = CoreV1.PersistentVolumeClaim(viewing: live.json), claim.dataVolume != nil {
-            result.json.edit(as: CoreV1.PersistentVolumeClaim.self) { ClaimRevival.copyBinding(from: claim, to: &$0) }
+            result.json.edit(as: CoreV1.PersistentVolumeClaim.self) { ClaimRecovery.copyBinding(from: claim, to: &$0) }
         }
         guard live.resource.objectPrefix == "persistentvolume" else { return result }
         let volume = CoreV1.PersistentVolume(viewing: live.json)

@@ -10,8 +10,8 @@ struct ChangeOptions: ParsableArguments {
         case off = "none"
         case client, server
 
-        /// The remark after a report of what was done.
-        var remark: String { self == .off ? "" : self == .client ? " (dry run)" : " (server dry run)" }
+        /// The note after a report of what was done.
+        var note: String { self == .off ? "" : self == .client ? " (dry run)" : " (server dry run)" }
     }
 
     enum Validation: String, CaseIterable, ExpressibleByArgument {
@@ -138,7 +138,7 @@ struct ObjectWriter {
     /// - Parameter isTyped: true to print JSON in the order of the kind's fields, as kubectl prints what it has made.
     mutating func report(_ object: Manifest, _ action: String, isTyped: Bool = false) throws {
         guard !self.printer.format.isTable else {
-            return self.session.terminal.write("\(object.title) \(action)\(self.dryRun.remark)\n")
+            return self.session.terminal.write("\(object.title) \(action)\(self.dryRun.note)\n")
         }
         self.session.terminal.write(
             try self.printer.text(isTyped ? object.typed().json : object.json, keepsOrder: isTyped)

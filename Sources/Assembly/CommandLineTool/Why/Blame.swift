@@ -31,7 +31,7 @@ struct Blame {
         guard let name = query.request.name else { return nil }
         let key = ObjectKey(namespace: query.request.namespace ?? "", name: name)
         guard let last = await self.evidence.history(of: query.resource, key).last, last.object == nil,
-            let object = last.previous, !object.isMadeByController, !Revival.isReclaimed(object)
+            let object = last.previous, !object.isMadeByController, !Recreation.isReclaimed(object)
         else { return nil }
         let culprit = Cause.Culprit(
             type: query.resource.groupResource.description,

@@ -14,7 +14,7 @@ struct Cause {
         var key: String?
     }
 
-    /// The write that has brought a fault about.
+    /// The write that has brought a problem about.
     struct Change {
         var revision: Int64
         /// Says who has changed what, and when.
@@ -28,7 +28,7 @@ struct Cause {
     var message: String
     /// Quotations from events and logs.
     var details: [String] = []
-    /// The arguments of the command that mends it, in which words in capitals are for the user to fill in.
+    /// The arguments of the command that fixes it, in which words in capitals are for the user to fill in.
     var fix: [String]?
     var causes: [Cause] = []
     /// Facts that may explain a program's failure, which only its authors can be sure about.

@@ -12,13 +12,13 @@ extension Investigation {
     /// Returns the cause of a kind without rules of its own, by its status and the workloads that it owns.
     func anyKind(_ object: Manifest) async -> Cause? {
         let causes = await object.resource.schema == nil ? self.causes(of: self.workloads(of: object)) : []
-        if let fault = object.faultyCondition {
-            let message = "its condition \(fault.type) is \(fault.status)"
+        if let failing = object.failingCondition {
+            let message = "its condition \(failing.type) is \(failing.status)"
             return Cause(
                 object,
                 .notReady,
                 message: message,
-                details: [fault.message.nonEmpty ?? fault.reason],
+                details: [failing.message.nonEmpty ?? failing.reason],
                 causes: causes
             )
         }
@@ -53,7 +53,7 @@ extension Investigation {
         if seen > 0, seen < object.metadata.generation {
             return Cause(object, .notObserved, message: "no controller has acted on its last change; \(advice)")
         }
-        // Some controllers never write a status, so a survey would always complain.
+        // Some controllers never write a status, so a scan would always report them.
         guard self.isThorough, object.json["status"]?.object?.isEmpty != false else { return nil }
         return Cause(object, .notObserved, message: "no controller has written its status; \(advice)")
     }
@@ -80,7 +80,7 @@ extension Investigation {
         )
     }
 
-    /// Returns the admission that no rule explains a fault, with the object's last events.
+    /// Returns the admission that no rule explains a symptom, with the object's last events.
     func unknown(_ object: some NamedObject, symptom: String, details: [String] = []) async -> Cause {
         let events = await self.evidence.events(about: object).suffix(3)
         let quotes = events.map { "\(self.evidence.age(of: $0.lastSeenSeconds)): \($0.reason): \($0.message)" }
@@ -94,14 +94,14 @@ extension Manifest {
     ]
     private static let badConditionEndings = ["Failed", "Failure", "Error", "Degraded", "Stalled", "Denied"]
 
-    /// The condition that tells of a fault, preferably with a message. Others may be false in a healthy object.
-    var faultyCondition: MetaV1.Condition? {
-        let faults = self.conditions.filter { condition in
+    /// The condition that tells of a failure, preferably with a message. Others may be false in a healthy object.
+    var failingCondition: MetaV1.Condition? {
+        let failing = self.conditions.filter { condition in
             condition.status == .true
                 ? Self.badConditionEndings.contains(where: condition.type.hasSuffix)
                 : condition.status == .false && Self.goodConditions.contains(condition.type)
         }
-        return faults.first { !$0.message.isEmpty } ?? faults.first
+        return failing.first { !$0.message.isEmpty } ?? failing.first
     }
 }
 

@@ -24,15 +24,15 @@ extension Investigation {
         let parts = ["listeners", "parents", "ancestors"].flatMap { object.json.list("status.\($0)") }
         let conditions =
             object.conditions + parts.flatMap { $0.list("conditions") }.map(MetaV1.Condition.init(viewing:))
-        let faults = conditions.filter {
+        let failures = conditions.filter {
             ["Accepted", "Programmed", "ResolvedRefs"].contains($0.type) && $0.status != .true
         }
-        return faults.first.map { first in
+        return failures.first.map { first in
             Cause(
                 object,
                 .notReady,
                 message: "its condition \(first.type) is \(first.status)",
-                details: faults.map(\.message).distinct
+                details: failures.map(\.message).distinct
             )
         }
     }

@@ -54,7 +54,7 @@ extension Investigation {
             var cause = Cause(pod, reason, message: message, details: [failure], fix: fix)
             if workload.resource.kind == "Job", fix?.first == "set" {
                 cause.clues = [
-                    "the fix mends only this pod; for its further pods, \(workload.shortTitle) must be made anew"
+                    "the fix covers only this pod; for its further pods, \(workload.shortTitle) must be made anew"
                 ]
             }
             return cause

@@ -3,7 +3,7 @@ internal import KubernetesAPI
 internal import KubernetesClient
 
 extension Investigation {
-    /// The time in seconds for which a restart or an eviction may tell of a fault.
+    /// The time in seconds for which a restart or an eviction may tell of a problem.
     static let recentPast: Int64 = 3600
     /// The exit codes that shells and signals give.
     private static let exitMeanings: [Int32: String] = [
@@ -40,7 +40,7 @@ extension Investigation {
         if let cause = await self.memoryUnit(of: pod) { return cause }
         let statuses = pod.status.initContainerStatuses + pod.status.containerStatuses
         let hasStarted = statuses.contains { $0.state.running != nil }
-        // The present obstacle comes before the way in which a container has ended earlier.
+        // The present blocker comes before the way in which a container has ended earlier.
         if !hasStarted, let end = statuses.compactMap(\.lastEnd?.finishedAt.seconds).max(),
             let cause = await self.setup(of: pod, since: end.plus(1))
         {
@@ -163,11 +163,11 @@ extension Investigation {
         if let cause = await self.lastingWarning(about: pod, since: since) { return cause }
         guard self.isThorough else { return nil }
         if let cause = await self.rivalBudgets(of: pod) { return cause }
-        return await self.complaint(of: pod)
+        return await self.warning(of: pod)
     }
 
     /// Returns the cause if the last lines of a ready pod are errors to which there is a clue. Errors alone are common.
-    private func complaint(of pod: CoreV1.Pod) async -> Cause? {
+    private func warning(of pod: CoreV1.Pod) async -> Cause? {
         for spec in pod.spec.containers {
             let lines = await self.evidence.lastLines(of: spec.name, in: pod, isPrevious: false)
             let search = ContainerClues(investigation: self, pod: pod, spec: spec, words: lines)

@@ -24,7 +24,7 @@ extension Investigation {
             portNames: pod.names(ofPort: port)
         )
         // An ipBlock may admit the ingress, whose source address depends on the route between the nodes.
-        let strict = verdict.obstacles(among: policies, .ingress).map { NetworkingV1.NetworkPolicy(viewing: $0.json) }
+        let strict = verdict.blockers(among: policies, .ingress).map { NetworkingV1.NetworkPolicy(viewing: $0.json) }
         guard strict.flatMap(\.spec.ingress).flatMap(\.from).allSatisfy({ $0.ipBlock == nil }) else { return nil }
         return verdict.cause(among: policies, .ingress, from: "the built-in ingress", to: pod.title)
     }

@@ -31,7 +31,7 @@ extension Investigation {
                 message: "the scheduler \(pod.spec.schedulerName) has not looked at it; check that it runs"
             )
         }
-        // The scheduler gives a reason for every node. That of the nodes which came furthest is the one to mend.
+        // The scheduler gives a reason for every node. That of the nodes which came furthest is the one to fix.
         // A comma or a full stop follows the resource's name.
         if let name = verdict.between("Insufficient ", " ").map({ String($0.dropLast()) }) {
             let amount = PodResources.requests(of: pod.spec)[name]

@@ -33,15 +33,17 @@ extension Investigation {
             $0.name < $1.name
         }.prefix(Self.podsMax)
         for (place, entry) in service.spec.ports.enumerated() where port == nil || port == entry {
-            var faults: [(pod: CoreV1.Pod, cause: Cause)] = []
+            var failures: [(pod: CoreV1.Pod, cause: Cause)] = []
             for pod in samples {
                 if let cause = await self.target(of: entry, at: place, service: service, pod: pod) {
-                    faults.append((pod, cause))
+                    failures.append((pod, cause))
                 }
             }
-            if faults.count == samples.count { return faults[0].cause }
+            if failures.count == samples.count { return failures[0].cause }
             // A pod that lacks a named port gets no connections.
-            guard let stray = faults.first(where: { $0.pod.portNumber(entry.targetPort) != nil })?.pod else { continue }
+            guard let stray = failures.first(where: { $0.pod.portNumber(entry.targetPort) != nil })?.pod else {
+                continue
+            }
             let selector = service.spec.selector.labelTexts.joined(separator: ",")
             let message =
                 "some connections fail: its selector \(selector) also matches \(stray.title), "
@@ -105,7 +107,7 @@ extension Investigation {
             let wakes = service.wakesOnRequest
             if wakes, owner.asDeployment.spec.replicas == 0 { return nil }
             let cause = await self.cause(of: owner)
-            // A survey leaves out a DaemonSet that suits no node, and so its Service.
+            // A scan leaves out a DaemonSet that suits no node, and so its Service.
             if cause == nil, type == "daemonsets", !self.isThorough { return nil }
             let idle = Cause(
                 owner,

@@ -16,14 +16,14 @@ extension Investigation {
         }
         if let cause = await self.unsuitableVolumes(for: claim) { return cause }
         let name = claim.className
-        let complaint = await self.evidence.event(about: claim)
+        let warning = await self.evidence.event(about: claim)
         // A claim that waits for its first pod has no such event.
         guard
-            let failure = await self.evidence.event("FailedBinding", "ExternalProvisioning", about: claim) ?? complaint
+            let failure = await self.evidence.event("FailedBinding", "ExternalProvisioning", about: claim) ?? warning
         else { return nil }
-        guard !name.isEmpty, complaint?.contains("\"\(name)\" not found") == true,
+        guard !name.isEmpty, warning?.contains("\"\(name)\" not found") == true,
             await self.evidence.object("storageclasses", name) == nil
-        else { return Cause(claim, .notProvisioned, message: "it has no volume yet", details: [complaint ?? failure]) }
+        else { return Cause(claim, .notProvisioned, message: "it has no volume yet", details: [warning ?? failure]) }
         let others = await self.evidence.list(StorageV1.StorageClass.self)?.map(\.metadata.name).joined(separator: ", ")
             .nonEmpty
         let advice = others.map { "; install it, or create the PVC anew with one of these: \($0)" } ?? ""

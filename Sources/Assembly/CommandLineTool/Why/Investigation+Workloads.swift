@@ -16,7 +16,7 @@ extension Investigation {
         let isRollingOut = kind == "Deployment" && counts.updated < max(wanted, counts.existing)
         if kind == "DaemonSet", wanted == 0, counts.isObserved {
             let spec = workload.asDeployment.spec.template.spec
-            // Charts bring DaemonSets for hardware that no node has, so a survey reports only a typing error.
+            // Charts bring DaemonSets for hardware that no node has, so a scan reports only a typing error.
             let nodes = await self.evidence.list(CoreV1.Node.self) ?? []
             let isMistyped = nodes.contains { spec.nodeSelector.corrected(after: $0.metadata.labels) != nil }
             return await self.isThorough || isMistyped ? self.placement(of: spec, for: workload, verdict: "") : nil
@@ -28,7 +28,7 @@ extension Investigation {
         var causes: [Cause] = []
         for owner in owners {
             let own = await self.shortfall(of: owner, wanted: (owner as? AppsV1.ReplicaSet)?.spec.replicas ?? wanted)
-            // The pods of several ReplicaSets often have the same fault.
+            // The pods of several ReplicaSets often have the same problem.
             let known = causes.map { $0.roots.map(\.message) }
             causes += own.filter { !known.contains($0.roots.map(\.message)) }
         }
@@ -38,7 +38,7 @@ extension Investigation {
         }
         let symptom = ready < wanted ? "\(ready) of \(wanted) pods are ready" : "its rollout has not finished"
         if let chain = Self.chain(workload, .podsNotReady, message: symptom, to: causes) { return chain }
-        return await self.unknown(workload, symptom: symptom, details: [workload.faultyCondition?.message ?? ""])
+        return await self.unknown(workload, symptom: symptom, details: [workload.failingCondition?.message ?? ""])
     }
 
     /// Returns the cause if the update strategy of a StatefulSet or a DaemonSet leaves pods at a former template.
@@ -121,7 +121,7 @@ extension Investigation {
         await self.latestRun(of: cronJob) ?? self.impossibleSchedule(of: cronJob)
     }
 
-    /// A survey leaves it out, since some people write the 31st of February to start a CronJob only by hand.
+    /// A scan leaves it out, since some people write the 31st of February to start a CronJob only by hand.
     private func impossibleSchedule(of cronJob: Manifest) -> Cause? {
         let text = BatchV1.CronJob(viewing: cronJob.json).spec.schedule
         guard self.isThorough, let schedule = CronSchedule(text),
@@ -164,9 +164,9 @@ extension Investigation {
             count += 1
             if known.insert(cause.roots.map(\.reason)).inserted { causes.append(cause) }
         }
-        // A pod that only starts is no fault beside one that has failed.
-        let faults = causes.filter { $0.reason != .starting }
-        return faults.isEmpty ? causes : faults
+        // A pod that only starts is no problem beside one that has failed.
+        let failures = causes.filter { $0.reason != .starting }
+        return failures.isEmpty ? causes : failures
     }
 
     private func lateDeletion(of pod: CoreV1.Pod) async -> Cause? {
@@ -186,8 +186,8 @@ extension Investigation {
         if let set = owner as? Manifest, set.resource.kind == "StatefulSet" {
             causes = causes.map { Self.outdated($0, of: set) }
         }
-        if active.count < wanted, let refusal = await self.evidence.event("FailedCreate", about: owner) {
-            return await [self.refusal(refusal, of: owner)] + causes
+        if active.count < wanted, let rejection = await self.evidence.event("FailedCreate", about: owner) {
+            return await [self.rejection(rejection, of: owner)] + causes
         }
         guard causes.isEmpty, active.count < wanted, let leaving = all.first(where: \.isBeingDeleted) else {
             return causes
@@ -195,7 +195,7 @@ extension Investigation {
         return await self.causes(of: [Manifest(leaving)])
     }
 
-    /// A StatefulSet replaces no pod while one is not ready, so mending its template is not enough.
+    /// A StatefulSet replaces no pod while one is not ready, so fixing its template is not enough.
     private static func outdated(_ cause: Cause, of set: Manifest) -> Cause {
         guard let pod = cause.subject as? CoreV1.Pod, !pod.isReady, cause.reason != .starting, cause.causes.isEmpty,
             pod.metadata.labels["controller-revision-hash"]
@@ -210,8 +210,8 @@ extension Investigation {
         )
     }
 
-    /// Explains the API server's refusal of a workload's pod.
-    private func refusal(_ text: String, of owner: some NamedObject) async -> Cause {
+    /// Explains the API server's rejection of a workload's pod.
+    private func rejection(_ text: String, of owner: some NamedObject) async -> Cause {
         var reason = Cause.Reason.podsRefused
         var why = "the API server refuses its pods"
         var fix = [String]?.none

@@ -9,12 +9,12 @@ struct Investigation {
     private static let workloadTypes = [
         "deployments", "statefulsets", "daemonsets", "cronjobs", "jobs", "replicasets", "replicationcontrollers",
     ]
-    private static let otherSurveyedTypes = [
+    private static let otherScannedTypes = [
         "persistentvolumeclaims", "services", "ingresses", "horizontalpodautoscalers",
     ]
 
     let evidence: Evidence
-    /// False in a survey, which looks into a pod only if a Service names a port that the pod does not declare.
+    /// False in a scan, which looks into a pod only if a Service names a port that the pod does not declare.
     var isThorough = true
     var followsWebhooks = true
     /// False behind a Service that a container uses, whose pods may use that container in turn.
@@ -51,7 +51,7 @@ struct Investigation {
                 object,
                 .unwell,
                 message: "some of its objects are unwell",
-                to: await self.survey(object.name)
+                to: await self.scan(object.name)
             )
         case _ where object.resource.group == Self.gatewayGroup: return await self.gatewayObject(object)
         default: return await self.anyKind(object)
@@ -67,19 +67,19 @@ struct Investigation {
 
     /// Returns all that is unwell in a namespace. An object that a workload owns is examined as part of that, and one
     /// through which an earlier chain leads begins none of its own.
-    func survey(_ namespace: String) async -> [Cause] {
+    func scan(_ namespace: String) async -> [Cause] {
         let customTypes = self.evidence.namespacedResources.filter { $0.schema == nil }.map(\.groupResource.description)
         let custom = await self.objects(of: customTypes, in: namespace)
         let workloads = await self.objects(of: Self.workloadTypes, in: namespace)
         // Pods are many, so they stay in the form in which they have arrived.
         let pods = await self.evidence.list(CoreV1.Pod.self, in: namespace) ?? []
-        var others = await self.objects(of: Self.otherSurveyedTypes, in: namespace)
+        var others = await self.objects(of: Self.otherScannedTypes, in: namespace)
         // Martlet's DNS server warns about the lines of its Corefile that it cannot follow.
         if namespace == "kube-system", let corefile = await self.evidence.object("configmaps", "coredns", in: namespace)
         {
             others.append(corefile)
         }
-        let survey = Investigation(evidence: self.evidence, isThorough: false)
+        let scan = Investigation(evidence: self.evidence, isThorough: false)
         let owners = Set(workloads.map(\.uid))
         // A deletion is in order until its grace period has passed.
         func isSubject(_ object: some NamedObject) -> Bool {
@@ -90,13 +90,13 @@ struct Investigation {
         }
         var findings = Findings()
         for object in custom + workloads where isSubject(object) && !findings.explain(object) {
-            findings.add(await survey.cause(of: object))
+            findings.add(await scan.cause(of: object))
         }
         for pod in pods where isSubject(pod) && !findings.explain(pod) {
-            findings.add(await pod.isBeingDeleted ? survey.deletion(of: Manifest(pod)) : survey.pod(pod))
+            findings.add(await pod.isBeingDeleted ? scan.deletion(of: Manifest(pod)) : scan.pod(pod))
         }
         for object in others where isSubject(object) && !findings.explain(object) {
-            findings.add(await survey.cause(of: object))
+            findings.add(await scan.cause(of: object))
         }
         return findings.chains
     }
@@ -193,14 +193,14 @@ struct Investigation {
                 name.contains("/") && !["kubernetes.io/", "k8s.io/", "martlet.io/"].contains(where: name.contains)
             })
         else {
-            let obstacle =
+            let blocker =
                 isPod
-                ? await self.evidence.event("FailedKillPod", about: object) : object.faultyCondition?.message
+                ? await self.evidence.event("FailedKillPod", about: object) : object.failingCondition?.message
             var cause = Cause(
                 object,
                 .terminating,
                 message: "it is being deleted",
-                details: finalizers.map { "finalizer \($0)" } + [obstacle ?? ""]
+                details: finalizers.map { "finalizer \($0)" } + [blocker ?? ""]
             )
             if isPod { cause.clues = Self.gracePeriod(of: CoreV1.Pod(viewing: object.json)) }
             return cause
@@ -212,11 +212,11 @@ struct Investigation {
         let fix = object.patching([
             ["op": "test", "path": path, "value": .string(finalizers[place])], ["op": "remove", "path": path],
         ])
-        return Cause(object, .finalizer, message: message, details: [object.faultyCondition?.message ?? ""], fix: fix)
+        return Cause(object, .finalizer, message: message, details: [object.failingCondition?.message ?? ""], fix: fix)
     }
 }
 
-/// The chains that a survey has found so far.
+/// The chains that a scan has found so far.
 private struct Findings {
     private(set) var chains: [Cause] = []
     private var explainedUIDs: Set<String> = []

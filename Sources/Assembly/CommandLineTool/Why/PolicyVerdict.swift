@@ -34,7 +34,7 @@ struct PolicyVerdict {
 
     /// Returns the policies that isolate one end if none of them allows the connection, and else none.
     /// - Parameter policies: those of the source's namespace for egress, and of the destination's for ingress.
-    func obstacles(among policies: [Manifest], _ direction: Direction) -> [Manifest] {
+    func blockers(among policies: [Manifest], _ direction: Direction) -> [Manifest] {
         let own = direction == .egress ? self.source : self.destination
         let other = direction == .egress ? self.destination : self.source
         var isolating: [Manifest] = []
@@ -50,8 +50,8 @@ struct PolicyVerdict {
 
     /// Returns the first obstacle as a cause, with the missing rule as its fix; nil if there is none.
     func cause(among policies: [Manifest], _ direction: Direction, from source: String, to target: String) -> Cause? {
-        let obstacles = self.obstacles(among: policies, direction)
-        guard let policy = obstacles.first else { return nil }
+        let blockers = self.blockers(among: policies, direction)
+        guard let policy = blockers.first else { return nil }
         let rule = self.rule(direction)
         let hasRules = policy.json.has("spec.\(direction)")
         return Cause(
@@ -59,7 +59,7 @@ struct PolicyVerdict {
             .policyDenies,
             message: "it has no \(direction) rule that lets \(source) reach \(target) "
                 + "at port \(self.port)/\(self.transport)",
-            details: obstacles.dropFirst().map { "\($0.shortTitle) applies too, and has none either" },
+            details: blockers.dropFirst().map { "\($0.shortTitle) applies too, and has none either" },
             fix: policy.setting("/spec/\(direction)" + (hasRules ? "/-" : ""), to: hasRules ? rule : [rule])
         )
     }

@@ -8,7 +8,7 @@ internal import KubernetesClient
 struct WhyCommand: SessionCommand {
     static let configuration = CommandConfiguration(
         commandName: "why",
-        abstract: "Explain what is wrong with objects, and how to mend it.",
+        abstract: "Explain what is wrong with objects, and how to fix it.",
         discussion: """
             Examples:
 
@@ -95,7 +95,7 @@ struct WhyCommand: SessionCommand {
         let investigation = Investigation(evidence: evidence)
         var report =
             switch self.targets.first {
-            case nil: try await self.survey(investigation)
+            case nil: try await self.scan(investigation)
             case "connect": try await self.connection(investigation)
             default: try await self.objects(investigation)
             }
@@ -151,7 +151,7 @@ struct WhyCommand: SessionCommand {
         return [deletion]
     }
 
-    private func survey(_ investigation: Investigation) async throws -> Report {
+    private func scan(_ investigation: Investigation) async throws -> Report {
         let evidence = investigation.evidence
         let session = evidence.session
         let checked =
@@ -159,7 +159,7 @@ struct WhyCommand: SessionCommand {
         var causes = await investigation.causes(of: evidence.list("nodes") ?? [])
         guard self.allNamespaces else {
             causes += try await Self.lossOfNamespace(evidence)
-            causes += await investigation.survey(session.namespace)
+            causes += await investigation.scan(session.namespace)
             return Report(
                 causes: causes,
                 verdict: "Nothing is wrong in the namespace \(session.namespace)",
@@ -170,7 +170,7 @@ struct WhyCommand: SessionCommand {
         for namespace in await evidence.list("namespaces") ?? [] {
             causes +=
                 await namespace.isBeingDeleted
-                ? investigation.causes(of: [namespace]) : investigation.survey(namespace.name)
+                ? investigation.causes(of: [namespace]) : investigation.scan(namespace.name)
         }
         return Report(causes: causes, verdict: "Nothing is wrong in the cluster", checked: checked + ", APIServices")
     }

@@ -4,7 +4,7 @@ internal import KubernetesAPI
 internal import KubernetesClient
 
 /// The way in which a deleted PVC gets its data back.
-enum ClaimRevival {
+enum ClaimRecovery {
     /// It had no volume.
     case unbound
     /// Its node may still keep the data of its local volume.
@@ -159,7 +159,7 @@ enum ClaimRevival {
     }
 
     /// Waits until a claim is bound. It polls, since a tenant may lack the right to watch, or to read events.
-    /// - Throws: `CommandError` with the provisioner's complaint.
+    /// - Throws: `CommandError` with the provisioner's error.
     private static func awaitBinding(of claim: Manifest, _ session: Session) async throws {
         let failures = ListOptions(fieldSelector: "involvedObject.uid=\(claim.uid),reason=ProvisioningFailed")
         while true {

@@ -4,14 +4,14 @@ internal import KubernetesAPI
 internal import KubernetesClient
 
 /// A deleted object, made fit to be created again. It gets a new UID, so all that refers to the old one has to go.
-struct Revival {
+struct Recreation {
     private static let jobLabels = ["controller-uid", "batch.kubernetes.io/controller-uid"]
 
     private(set) var object: Manifest
     /// The things that do not come back with the object.
     private(set) var warnings: [String] = []
     /// The way in which a PVC gets its data back.
-    private(set) var claim: ClaimRevival?
+    private(set) var claim: ClaimRecovery?
 
     /// - Parameter revision: one at which the object existed.
     /// - Throws: `CommandError` for an object that would not work.
@@ -39,9 +39,9 @@ struct Revival {
         case "volumesnapshot.snapshot.storage.k8s.io":
             guard deleted.json["spec"]?["source"]?["persistentVolumeClaimName"] != nil else { break }
             throw CommandError("\(deleted.title) does not come back, since it would copy its PVC's present data")
-        case "job.batch": self.reviveJob()
+        case "job.batch": self.prepareJob()
         case "persistentvolumeclaim":
-            self.claim = try await ClaimRevival(deleted, at: revision, session)
+            self.claim = try await ClaimRecovery(deleted, at: revision, session)
             self.object.json.edit(as: CoreV1.PersistentVolumeClaim.self) { [claim] in claim?.prepare(&$0) }
         // A volume that is bound to a claim which is gone would be reclaimed, and its data deleted.
         case "persistentvolume":
@@ -58,7 +58,7 @@ struct Revival {
                 if !isPinned { $0.spec.nodeName = "" }
                 $0.spec.ephemeralContainers = []
             }
-        case "secret" where deleted.json["type"] == "kubernetes.io/service-account-token": self.reviveToken()
+        case "secret" where deleted.json["type"] == "kubernetes.io/service-account-token": self.prepareToken()
         case "customresourcedefinition.apiextensions.k8s.io":
             let command = "\(MctlCommand.name) undo --deleted --to \(revision) -A \(deleted.name)"
             self.warnings.append("its objects are not back. `\(command)` brings them back")
@@ -91,7 +91,7 @@ struct Revival {
             || object.resource.schema == nil
     }
 
-    private mutating func reviveJob() {
+    private mutating func prepareJob() {
         self.warnings.append("\(self.object.title) runs again")
         self.object.json.edit(as: BatchV1.Job.self) { job in
             guard job.spec.manualSelector != true else { return }
@@ -104,7 +104,7 @@ struct Revival {
     }
 
     /// A token is bound to its account's UID, and the token controller deletes a Secret that names another.
-    private mutating func reviveToken() {
+    private mutating func prepareToken() {
         self.warnings.append("\(self.object.title) gets a new token")
         self.object.json.edit(as: CoreV1.Secret.self) {
             $0.metadata.annotations["kubernetes.io/service-account.uid"] = nil

@@ -5,7 +5,7 @@ internal import KubernetesAPI
 internal import KubernetesClient
 
 /// Creates deleted objects again, together with what their deletion has taken along.
-struct Reviver {
+struct ObjectRestorer {
     /// The former versions of the objects that differ now.
     private struct Differences {
         var gone: [Manifest] = []
@@ -33,7 +33,7 @@ struct Reviver {
     private var missingClaims: [Manifest] = []
     /// The PVCs that cannot be created, because the history has dropped them.
     private var droppedClaims: [Manifest] = []
-    /// The PVCs that have had their turn, also in a dry run.
+    /// The PVCs that have been tried, also in a dry run.
     private var triedClaims: Set<ObjectKey> = []
     /// For each namespace, the revisions at which it is known to have had its present tenant.
     private var checkedRevisions: [String?: Set<Int64>] = [:]
@@ -73,7 +73,7 @@ struct Reviver {
     }
 
     /// Brings back those PVCs.
-    mutating func reviveClaims(of object: Manifest, replacing live: Manifest?) async throws {
+    mutating func recreateClaims(of object: Manifest, replacing live: Manifest?) async throws {
         let claims = try await self.deletedClaims(of: object, replacing: live)
         var failures = [any Error]()
         await failures.collect { try await self.create(claims) }
@@ -83,9 +83,9 @@ struct Reviver {
     }
 
     /// Brings back an object: a namespace with its contents, and a Service with the Endpoints that somebody wrote.
-    /// - Parameter remark: the end of the line that reports it.
-    mutating func revive(_ object: Manifest, remark: String) async throws {
-        try await self.create(object, remark: remark)
+    /// - Parameter note: the end of the line that reports it.
+    mutating func recreate(_ object: Manifest, note: String) async throws {
+        try await self.create(object, note: note)
         try await self.create(self.handwrittenEndpoints(of: [object], in: Scope(namespace: object.namespace)))
         guard object.resource.objectPrefix == "namespace" else { return }
         // The server cannot try objects out in a namespace that does not exist.
@@ -99,7 +99,7 @@ struct Reviver {
     }
 
     /// Brings back all objects of some types, or of any, and names those that only differ.
-    mutating func reviveAll(_ types: [String], isClusterWide: Bool) async throws {
+    mutating func recreateAll(_ types: [String], isClusterWide: Bool) async throws {
         let session = self.writer.session
         let terminal = session.terminal
         let scope = Scope(namespace: isClusterWide ? nil : session.namespace, includesLaterOnes: true)
@@ -120,7 +120,7 @@ struct Reviver {
         await failures.collect { try await self.create(objects.gone) }
         for claim in objects.changed where claim.isClaim {
             let revision = self.revision(of: claim)
-            await failures.collect { try await ClaimRevival.checkHasNoSuccessor(claim, at: revision, session) }
+            await failures.collect { try await ClaimRecovery.checkHasNoSuccessor(claim, at: revision, session) }
         }
         try failures.throwAll()
     }
@@ -144,7 +144,7 @@ struct Reviver {
             guard !object.isBeingDeleted || object.isClaim else { continue }
             switch (isGone: sides[1] == .null, isMade: object.isMadeByController) {
             case (isGone: true, isMade: true): differences.leftToControllers.append(object)
-            case (isGone: true, isMade: false): if !Revival.isReclaimed(object) { differences.gone.append(object) }
+            case (isGone: true, isMade: false): if !Recreation.isReclaimed(object) { differences.gone.append(object) }
             case (isGone: false, isMade: false): differences.changed.append(object)
             case (isGone: false, isMade: true): break
             }
@@ -152,8 +152,8 @@ struct Reviver {
         return differences
     }
 
-    /// Returns the deleted Endpoints of the Services that have no selector, since no controller makes those. A survey
-    /// does not read their type, for which the server would warn that it is deprecated.
+    /// Returns the deleted Endpoints of the Services that have no selector, since no controller makes those. A
+    /// comparison of all types leaves theirs out, for which the server would warn that it is deprecated.
     /// - Parameters:
     ///   - deleted: objects of any kind.
     ///   - present: Services that still exist.
@@ -190,19 +190,20 @@ struct Reviver {
 
     private mutating func create(_ objects: [Manifest]) async throws {
         var failures = [any Error]()
-        for object in objects.sorted(by: { (Revival.rank(of: $0), $0.title) < (Revival.rank(of: $1), $1.title) }) {
+        for object in objects.sorted(by: { (Recreation.rank(of: $0), $0.title) < (Recreation.rank(of: $1), $1.title) })
+        {
             await failures.collect { try await self.create(object) }
         }
         try failures.throwAll()
     }
 
-    /// - Parameter remark: the end of the line that reports it; by default, its revision.
-    private mutating func create(_ object: Manifest, remark: String? = nil) async throws {
+    /// - Parameter note: the end of the line that reports it; by default, its revision.
+    private mutating func create(_ object: Manifest, note: String? = nil) async throws {
         let session = self.writer.session
         let revision = self.revision(of: object)
-        let remark = remark ?? " as of revision \(revision)"
+        let note = note ?? " as of revision \(revision)"
         let namespace = ChartRelease(of: object)?.namespace ?? object.namespace
-        if Revival.mayMakePods(object), let claim = self.missingClaims.first(where: { $0.namespace == namespace }) {
+        if Recreation.mayMakePods(object), let claim = self.missingClaims.first(where: { $0.namespace == namespace }) {
             let command = Self.command(finishing: claim.namespace ?? "", at: self.revision)
             throw CommandError("\(object.title) is left out until \(claim.title) can come back; then run \(command)")
         }
@@ -213,21 +214,21 @@ struct Reviver {
             throw Self.failure(of: object, lacking: claim, "if it is needed, and then undo \(object.title) by its name")
         }
         if object.isClaim { self.triedClaims.insert(object.key) }
-        let revival: Revival
+        let recreation: Recreation
         let made: Manifest
         do {
             try await self.checkTenant(of: object, at: revision)
-            try await self.reviveClaims(of: object, replacing: nil)
-            revival = try await Revival(object, at: revision, session)
-            made = try await self.send(revival.object, asOf: revision)
+            try await self.recreateClaims(of: object, replacing: nil)
+            recreation = try await Recreation(object, at: revision, session)
+            made = try await self.send(recreation.object, asOf: revision)
         } catch {
             if object.isClaim { self.missingClaims.append(object) }
             throw error
         }
         // Whether a controller has made it again by now is a matter of chance.
-        if !Self.isDefaultAccount(object) { try self.writer.report(made, "created again\(remark)") }
-        for warning in revival.warnings { session.terminal.writeError("Warning: \(warning)\n") }
-        if self.writer.dryRun == .off { try await revival.claim?.bind(made, session) }
+        if !Self.isDefaultAccount(object) { try self.writer.report(made, "created again\(note)") }
+        for warning in recreation.warnings { session.terminal.writeError("Warning: \(warning)\n") }
+        if self.writer.dryRun == .off { try await recreation.claim?.bind(made, session) }
     }
 
     private func send(_ object: Manifest, asOf revision: Int64) async throws -> Manifest {

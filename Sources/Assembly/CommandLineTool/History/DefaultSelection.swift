@@ -2,7 +2,7 @@ internal import KubernetesAPI
 internal import KubernetesClient
 
 /// The objects that a command about the past means if it names none: all that no controller has made.
-struct Survey {
+struct DefaultSelection {
     /// The resources that follow from others, and change all the time.
     private static let derived: Set = [
         "events", "events.events.k8s.io", "endpoints", "leases.coordination.k8s.io", "ipaddresses.networking.k8s.io",
