@@ -500,11 +500,29 @@ let package = Package(
         ),
         library(
             .assembly,
+            "ClientSession",
+            ["Core", "Documents", "Wire", "KubernetesAPI", "APIRules", "Linux", "KubernetesClient", nio]
+        ),
+        library(
+            .assembly,
+            "History",
+            ["Core", "Documents", "KubernetesAPI", "APIRules", "KubernetesClient", "ClientSession"]
+        ),
+        library(
+            .assembly,
+            "Why",
+            [
+                "Core", "Documents", "Wire", "KubernetesAPI", "APIRules", "KubernetesClient", "Ingress",
+                "ClientSession", "History",
+            ]
+        ),
+        library(
+            .assembly,
             "CommandLineTool",
             [
                 "Core", "Documents", "CEL", "Wire", "KubernetesAPI", "APIRules", "Linux", "Signals", "Identity",
                 "Transport", "Archives", "KubernetesClient", "Ingress", "Dashboard", nio, arguments, logging,
-                "Blocking",
+                "Blocking", "ClientSession", "History", "Why",
             ]
         ),
         // Layer 7: programs
@@ -677,8 +695,8 @@ let package = Package(
         tests(
             "CommandLineToolTests",
             [
-                "Core", "Documents", "Wire", "KubernetesAPI", "APIRules", "KubernetesClient", "CommandLineTool", nio,
-                arguments,
+                "Core", "Documents", "Wire", "KubernetesAPI", "APIRules", "KubernetesClient", "ClientSession",
+                "History", "Why", "CommandLineTool", nio, arguments,
             ]
         ),
         tests("TidyTests", [], exclude: ["counts.py"]),

@@ -3,7 +3,9 @@ import Documents
 import Foundation
 import Testing
 
+@testable import ClientSession
 @testable import CommandLineTool
+@testable import Why
 
 /// Commands on several objects go on where one fails, and tell of it at the end.
 struct CommandTests {

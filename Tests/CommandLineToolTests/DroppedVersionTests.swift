@@ -5,7 +5,9 @@ import KubernetesAPI
 import KubernetesClient
 import Testing
 
+@testable import ClientSession
 @testable import CommandLineTool
+@testable import History
 
 /// What `undo --deleted --to 5` does if the history has dropped versions of that revision.
 struct DroppedVersionTests {

@@ -7,7 +7,7 @@ import Synchronization
 import Testing
 import Wire
 
-@testable import CommandLineTool
+@testable import ClientSession
 
 /// An API server that keeps objects as they come, and a terminal that keeps what is written.
 final class FakeServer: APITransport, OutputStreams {

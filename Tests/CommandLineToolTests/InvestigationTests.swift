@@ -2,7 +2,8 @@ import Documents
 import KubernetesClient
 import Testing
 
-@testable import CommandLineTool
+@testable import ClientSession
+@testable import Why
 
 /// The causes that `why` finds in an object's own status.
 struct InvestigationTests {

@@ -2,6 +2,7 @@ import Documents
 import Linux
 import Testing
 
+@testable import ClientSession
 @testable import CommandLineTool
 
 /// kubectl's syntax of command lines.

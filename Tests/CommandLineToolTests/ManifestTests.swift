@@ -2,6 +2,7 @@ import Documents
 import KubernetesAPI
 import Testing
 
+@testable import ClientSession
 @testable import CommandLineTool
 
 /// What files of manifests hold, as kubectl reads them.

@@ -3,6 +3,7 @@ import Documents
 import KubernetesClient
 import Testing
 
+@testable import ClientSession
 @testable import CommandLineTool
 
 /// What `get` prints of the server's answers.

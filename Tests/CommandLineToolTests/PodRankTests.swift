@@ -3,7 +3,7 @@ import KubernetesAPI
 import Testing
 import Wire
 
-@testable import CommandLineTool
+@testable import ClientSession
 
 struct PodRankTests {
     private static func pod(readySince second: Int64, deletedAt deletion: Int64? = nil) -> CoreV1.Pod {

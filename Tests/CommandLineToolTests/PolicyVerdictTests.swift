@@ -3,7 +3,8 @@ import Documents
 import KubernetesClient
 import Testing
 
-@testable import CommandLineTool
+@testable import ClientSession
+@testable import Why
 
 /// The rules of NetworkPolicies, for a connection from a pod in the namespace `a` to port 80 of one in `b`.
 struct PolicyVerdictTests {

@@ -1,6 +1,7 @@
 import KubernetesAPI
 import Testing
 
+@testable import ClientSession
 @testable import CommandLineTool
 
 struct PortMappingTests {

@@ -1,5 +1,6 @@
 import Testing
 
+@testable import ClientSession
 @testable import CommandLineTool
 
 struct ProxyFilterTests {

@@ -2,7 +2,7 @@ import KubernetesAPI
 import KubernetesClient
 import Testing
 
-@testable import CommandLineTool
+@testable import ClientSession
 
 @Suite struct ResourceReferenceTests {
     @Test(

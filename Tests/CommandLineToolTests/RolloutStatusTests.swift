@@ -2,6 +2,7 @@ import KubernetesAPI
 import Testing
 import Wire
 
+@testable import ClientSession
 @testable import CommandLineTool
 
 /// kubectl's words for the state of rollouts.

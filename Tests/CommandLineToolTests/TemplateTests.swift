@@ -1,6 +1,7 @@
 import Documents
 import Testing
 
+@testable import ClientSession
 @testable import CommandLineTool
 
 /// The limits of output templates. The transcript `Mctl/reading` compares their results with kubectl's.

@@ -2,7 +2,7 @@ import Documents
 import KubernetesAPI
 import Testing
 
-@testable import CommandLineTool
+@testable import ClientSession
 
 /// Objects of files and of newer servers are read and changed through the generated types without a loss.
 struct TypedViewTests {

@@ -66,7 +66,7 @@ struct MechanismTests {
     }
 
     @Test func theClientReadsFieldsThroughTypes() {
-        let lines = SourceTree.sources.filter { $0.target == "CommandLineTool" }.flatMap(\.code).map(\.text)
+        let lines = SourceTree.sources.filter { ModuleMap.client.contains($0.target) }.flatMap(\.code).map(\.text)
         let calls = ["text", "texts", "list", "has", "time", "members", "labels"].map { ".\($0)(\"" } + ["[at: \""]
         let count = lines.filter { $0.contains("\"") }.reduce(0) { count, line in
             count + calls.reduce(0) { $0 + line.ranges(of: $1).count - line.ranges(of: $1 + "\"").count }

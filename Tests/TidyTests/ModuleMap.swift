@@ -31,10 +31,14 @@ enum ModuleMap {
         [
             "Reporting", "Supervision", "DesiredObjects", "NodeState", "NodeConfiguration", "Node", "ClusterPKI",
             "HighAvailability", "Backup", "NodeProcesses", "Lifecycle", "Migration", "Upgrade", "Hosting",
-            "Diagnostics", "Envtest", "MartletCommands", "Benchmarks", "CommandLineTool",
+            "Diagnostics", "Envtest", "MartletCommands", "Benchmarks", "ClientSession", "History", "Why",
+            "CommandLineTool",
         ],
         ["martlet", "mctl", "containerd-shim-martlet-v1", "martlet-bench", "informer-bench", "protoc-gen-martlet"],
     ]
+
+    /// The targets of `mctl`.
+    static let client = ["ClientSession", "History", "Why", "CommandLineTool"]
 
     /// The targets that a target must not depend on, even indirectly, although they lie below it. `LibraryTests` has
     /// those of the library products.

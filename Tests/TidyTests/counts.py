@@ -104,7 +104,7 @@ def measure(files):
     yield "RuntimeEngine's lines", lines(select(sources, ".*/RuntimeEngine[+.]"))
     yield "preconditions in engines", len(find(r"\bprecondition(?:Failure)?\(", engines))
     yield "test lines for each line of engine", f"{lines(select(files, f'Tests/{ENGINES}Tests/')) / lines(engines):.2f}"
-    assembly = "(Bootstrap|Cluster|MartletCommands|Benchmarks|CommandLineTool)"
+    assembly = "(Bootstrap|Cluster|MartletCommands|Benchmarks|ClientSession|History|Why|CommandLineTool)"
     for name, targets in ("components", COMPONENTS), ("Store", "Store"), ("assembly", assembly):
         yield f"ContinuousClock in {name}", len(find("ContinuousClock", select(sources, f"Sources/{LAYER}{targets}/")))
     yield "sleeps in tests' Swift code", len(find(sleep, select(code, "Tests/")))

@@ -1,15 +1,14 @@
 package import ArgumentParser
+internal import ClientSession
 internal import Linux
 
 /// `mctl`: kubectl's verbs, flags and output over the binary protocol.
 package struct MctlCommand: AsyncParsableCommand {
     /// The names under which the program `martlet` is this client.
     package static let names = ["mctl", "kubectl"]
-    /// The name for help and messages, which is `kubectl` behind a link of that name.
-    static let name = CommandLine.arguments.first?.split(separator: "/").last == "kubectl" ? "kubectl" : "mctl"
 
     package static let configuration = CommandConfiguration(
-        commandName: Self.name,
+        commandName: ClientProgram.name,
         abstract: "Control a Kubernetes cluster.",
         groupedSubcommands: [
             CommandGroup(

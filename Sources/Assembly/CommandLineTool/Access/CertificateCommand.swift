@@ -1,4 +1,5 @@
 internal import ArgumentParser
+internal import ClientSession
 internal import KubernetesAPI
 internal import KubernetesClient
 
@@ -46,7 +47,7 @@ extension ChangingCommand {
             $0.type = CertificatesV1.RequestConditionType(rawValue: type)
             $0.status = .true
             $0.reason = "Kubectl" + verb
-            $0.message = "This CSR was \(type.lowercased()) by \(MctlCommand.name) certificate \(verb.lowercased())."
+            $0.message = "This CSR was \(type.lowercased()) by \(ClientProgram.name) certificate \(verb.lowercased())."
         }
         try await ObjectSelection(arguments: names.map { $0.contains("/") ? $0 : "certificatesigningrequests/" + $0 })
             .forEach(session) { found in

@@ -1,4 +1,5 @@
 internal import ArgumentParser
+internal import ClientSession
 internal import KubernetesAPI
 
 /// The subjects of a role binding, beside the users that `--user` names.

@@ -1,4 +1,5 @@
 internal import ArgumentParser
+internal import ClientSession
 internal import Documents
 internal import KubernetesAPI
 internal import KubernetesClient
@@ -105,7 +106,7 @@ struct ApplyCommand: ChangingCommand {
     }
 
     private static func warn(_ manifest: Manifest, _ session: Session) {
-        let tool = MctlCommand.name
+        let tool = ClientProgram.name
         session.terminal.writeError(
             "Warning: resource \(manifest.resource.plural)/\(manifest.name) is missing the \(Manifest.lastAppliedKey) "
                 + "annotation which is required by \(tool) apply. \(tool) apply should only be used on resources "

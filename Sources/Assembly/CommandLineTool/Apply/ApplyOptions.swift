@@ -1,4 +1,5 @@
 internal import ArgumentParser
+internal import ClientSession
 internal import Documents
 internal import KubernetesAPI
 internal import KubernetesClient
@@ -71,9 +72,6 @@ struct ApplyOptions: ParsableArguments {
 }
 
 extension Manifest {
-    /// The annotation in which kubectl, and so mctl, keeps the last applied manifest.
-    static let lastAppliedKey = "kubectl.kubernetes.io/last-applied-configuration"
-
     var lastApplied: String? { self.json[at: "metadata.annotations", key: Self.lastAppliedKey]?.string }
 
     /// The object with a copy of itself in that annotation.

@@ -1,5 +1,7 @@
 internal import ArgumentParser
+internal import ClientSession
 internal import Documents
+internal import History
 internal import KubernetesClient
 
 /// `mctl diff`: what `apply` would change, or what has changed since a moment.
@@ -46,15 +48,13 @@ struct DiffCommand: AsyncParsableCommand {
         throw ExitCode(status)
     }
 
-    private func pastVersions(_ session: Session) async throws -> [ObjectComparison.Versions] {
+    private func pastVersions(_ session: Session) async throws -> [Manifest.Versions] {
         guard !self.options.serverSide, !self.options.prune, self.fieldManager == nil, !self.showManagedFields else {
             throw CommandError(
                 "--since does not go with --server-side, --prune, --field-manager or --show-managed-fields"
             )
         }
-        var selectors = try SelectorOptions.parse([])
-        selectors.selector = self.options.selector
-        selectors.allNamespaces = self.allNamespaces
+        let selectors = ObjectSelection.Selectors(labels: self.options.selector, allNamespaces: self.allNamespaces)
         let selection = ObjectSelection(
             arguments: self.targets,
             files: self.files,
@@ -62,11 +62,11 @@ struct DiffCommand: AsyncParsableCommand {
             listsByDefault: true
         )
         let revision = try await session.revision(at: try Moment(self.since ?? "", flag: "--since"), isStart: true)
-        return try await PastComparison(session: session, selection: selection).outcome(since: revision).versions
+        return try await session.versions(of: selection, changedSince: revision)
     }
 
     /// Returns each object as it is, and as it would be.
-    private func versions(_ session: Session) async throws -> [ObjectComparison.Versions] {
+    private func versions(_ session: Session) async throws -> [Manifest.Versions] {
         guard self.targets.isEmpty, !self.allNamespaces else {
             throw CommandError.usage("arguments and --all-namespaces need --since", of: "diff")
         }
@@ -75,7 +75,7 @@ struct DiffCommand: AsyncParsableCommand {
         let manifests = try await self.files.read(session, selector: self.options.selector, failures: &failures)
         try failures.throwAll()
         let writer = ObjectWriter(session: session, manager: self.fieldManager ?? self.options.manager, dryRun: .server)
-        var result: [ObjectComparison.Versions] = []
+        var result: [Manifest.Versions] = []
         for var manifest in manifests {
             let live = try await manifest.live(in: session)
             if self.options.serverSide {

@@ -1,3 +1,4 @@
+internal import ClientSession
 internal import Documents
 internal import KubernetesClient
 internal import Wire
@@ -107,16 +108,5 @@ struct ThreeWayPatch {
                 ("", changes + removed.map { ["$patch": "delete", key: $0[key] ?? .null] }),
             ]
         }
-    }
-}
-
-extension MessageSchema {
-    /// The field of a JSON name, also in inline messages.
-    func jsonField(_ name: String) -> FieldSchema? {
-        if let field = self.field(json: name) { return field }
-        for field in self.fields where field.isInline {
-            if let found = field.message?.jsonField(name) { return found }
-        }
-        return nil
     }
 }

@@ -1,5 +1,6 @@
 internal import Archives
 internal import ArgumentParser
+internal import ClientSession
 internal import Dispatch
 internal import KubernetesAPI
 internal import KubernetesClient

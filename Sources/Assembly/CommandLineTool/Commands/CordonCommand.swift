@@ -1,4 +1,5 @@
 internal import ArgumentParser
+internal import ClientSession
 internal import Documents
 internal import KubernetesAPI
 internal import KubernetesClient
@@ -8,7 +9,7 @@ internal import Wire
 struct NodeArguments: ParsableArguments {
     @Argument(help: "NODE ...") var names: [String] = []
     @Option(name: [.customShort("l"), .long], help: "A label selector, such as app=web.") var selector = ""
-    @Option(help: "Change nothing, and only report.") var dryRun = ChangeOptions.DryRun.off
+    @Option(help: "Change nothing, and only report.") var dryRun = DryRun.off
 
     /// Marks the nodes, and returns their names.
     @discardableResult

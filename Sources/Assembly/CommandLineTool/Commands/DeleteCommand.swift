@@ -1,8 +1,8 @@
 internal import ArgumentParser
+internal import ClientSession
 internal import Documents
 internal import KubernetesAPI
 internal import KubernetesClient
-internal import Wire
 
 /// `mctl delete TYPE NAME | -f FILE | TYPE -l SELECTOR | TYPE --all`.
 struct DeleteCommand: SessionCommand {
@@ -22,7 +22,7 @@ struct DeleteCommand: SessionCommand {
     @Flag(help: "Succeed even if an object does not exist.") var ignoreNotFound = false
     @Flag(inversion: .prefixedNo, help: "Return only once the objects no longer exist.") var wait = true
     @Option(help: "A path of the server to send DELETE to.") var raw: String?
-    @Option(help: "Delete nothing, and only report.") var dryRun = ChangeOptions.DryRun.off
+    @Option(help: "Delete nothing, and only report.") var dryRun = DryRun.off
     @Option(name: .shortAndLong, help: "Give name to print only TYPE/NAME for each object.") var output: String?
 
     func run(_ session: Session) async throws {
@@ -77,7 +77,7 @@ struct DeleteCommand: SessionCommand {
 
     /// Returns the objects. Those that are named are not read, so that the right to delete is enough.
     private func objects(_ session: Session, failures: inout [any Error]) async throws -> [(Manifest, isListed: Bool)] {
-        let selection = ObjectSelection(arguments: self.targets, files: self.files, selectors: self.selectors)
+        let selection = ObjectSelection(arguments: self.targets, files: self.files, selectors: self.selectors.values)
         var objects: [(Manifest, isListed: Bool)] = []
         for query in try await selection.queries(session, failures: &failures) {
             guard let name = query.request.name else {
@@ -99,9 +99,4 @@ extension Manifest {
         let origin = self.resource.isNamespaced ? " from \(self.namespace ?? "") namespace" : ""
         return "\(self.resource.objectPrefix) \"\(self.name)\" \(isForced ? "force " : "")deleted\(origin)"
     }
-}
-
-extension Message {
-    /// The metadata of an object.
-    var objectMeta: MetaV1.ObjectMeta { ObjectMetadata.of(self) }
 }

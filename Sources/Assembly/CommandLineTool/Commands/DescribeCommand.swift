@@ -1,4 +1,5 @@
 internal import ArgumentParser
+internal import ClientSession
 internal import Core
 internal import Documents
 internal import KubernetesAPI
@@ -25,7 +26,7 @@ struct DescribeCommand: SessionCommand {
         let selection = ObjectSelection(
             arguments: self.targets,
             files: self.files,
-            selectors: self.selectors,
+            selectors: self.selectors.values,
             listsByDefault: true
         )
         var failures = [any Error]()

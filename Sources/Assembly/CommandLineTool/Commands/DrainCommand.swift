@@ -1,4 +1,5 @@
 internal import ArgumentParser
+internal import ClientSession
 internal import Core
 internal import Documents
 internal import KubernetesAPI
@@ -115,7 +116,7 @@ private struct PodRemoval {
 
     /// The grace period; negative for each pod's own.
     let seconds: Int64
-    let dryRun: ChangeOptions.DryRun
+    let dryRun: DryRun
     /// False to delete them.
     let evicts: Bool
 

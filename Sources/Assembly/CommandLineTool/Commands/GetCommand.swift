@@ -1,6 +1,8 @@
 internal import ArgumentParser
+internal import ClientSession
 internal import Core
 internal import Documents
+internal import History
 internal import KubernetesAPI
 internal import KubernetesClient
 
@@ -57,7 +59,7 @@ struct GetCommand: SessionCommand {
         let selection = ObjectSelection(
             arguments: self.targets,
             files: self.files,
-            selectors: self.selectors,
+            selectors: self.selectors.values,
             listsByDefault: true
         )
         var queries = try await selection.queries(session, failures: &failures)

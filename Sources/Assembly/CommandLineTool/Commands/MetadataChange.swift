@@ -1,4 +1,5 @@
 internal import ArgumentParser
+internal import ClientSession
 internal import Documents
 internal import KubernetesAPI
 internal import KubernetesClient
@@ -27,7 +28,7 @@ extension MetadataCommand {
         try await ObjectSelection(
             arguments: names,
             files: self.files,
-            selectors: self.selectors,
+            selectors: self.selectors.values,
             isLocal: options.local
         ).forEach(session) { object in
             let before = object.json[at: path] ?? [:]

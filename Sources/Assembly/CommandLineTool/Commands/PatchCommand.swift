@@ -1,5 +1,6 @@
 internal import APIRules
 internal import ArgumentParser
+internal import ClientSession
 internal import Documents
 internal import KubernetesAPI
 internal import KubernetesClient

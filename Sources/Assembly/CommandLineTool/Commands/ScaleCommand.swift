@@ -1,4 +1,5 @@
 internal import ArgumentParser
+internal import ClientSession
 internal import Core
 internal import Documents
 internal import KubernetesAPI
@@ -28,37 +29,41 @@ struct ScaleCommand: ChangingCommand {
             throw CommandError("The --replicas=COUNT flag is required, and COUNT must be greater than or equal to 0")
         }
         var writer = try self.writer(session, manager: "kubectl")
-        let count = try await ObjectSelection(arguments: self.targets, files: self.files, selectors: self.selectors)
-            .forEach(session) { object in
-                var request = object.request(.get)
-                request.subresource = "scale"
-                var patch: JSONValue = ["spec": ["replicas": .integer(Int64(self.replicas))]]
-                if let expected = self.currentReplicas, expected >= 0 {
-                    let scale = AutoscalingV1.Scale(viewing: try await session.client.json(request))
-                    let current = scale.spec.replicas
-                    guard current == expected else {
-                        throw CommandError("Expected replicas to be \(expected), was \(current)")
-                    }
-                    // The resource version makes sure that the scale which was checked is the one that is changed.
-                    patch[at: "metadata.resourceVersion"] = .string(scale.metadata.resourceVersion)
+        let count = try await ObjectSelection(
+            arguments: self.targets,
+            files: self.files,
+            selectors: self.selectors.values
+        )
+        .forEach(session) { object in
+            var request = object.request(.get)
+            request.subresource = "scale"
+            var patch: JSONValue = ["spec": ["replicas": .integer(Int64(self.replicas))]]
+            if let expected = self.currentReplicas, expected >= 0 {
+                let scale = AutoscalingV1.Scale(viewing: try await session.client.json(request))
+                let current = scale.spec.replicas
+                guard current == expected else {
+                    throw CommandError("Expected replicas to be \(expected), was \(current)")
                 }
-                _ = try await writer.send(.patch(.merge), object, patch: patch, subresource: "scale")
-                if let limit = self.timeout.limit, writer.dryRun == .off {
-                    let end: Void? = try await session.waiting(for: "\(object.title) to scale", limit: limit) {
-                        [request, replicas] in
-                        // The subresource cannot be watched.
-                        while try await AutoscalingV1.Scale(viewing: session.client.json(request)).status.replicas
-                            != replicas
-                        {
-                            try await SystemWallClock().sleep(for: .milliseconds(250))
-                        }
-                    }
-                    guard end != nil else { throw CommandError.timedOut(on: object) }
-                }
-                var scaled = object
-                if object.resource.schema != nil { scaled.json[at: "spec.replicas"] = patch[at: "spec.replicas"] }
-                try writer.report(scaled, "scaled")
+                // The resource version makes sure that the scale which was checked is the one that is changed.
+                patch[at: "metadata.resourceVersion"] = .string(scale.metadata.resourceVersion)
             }
+            _ = try await writer.send(.patch(.merge), object, patch: patch, subresource: "scale")
+            if let limit = self.timeout.limit, writer.dryRun == .off {
+                let end: Void? = try await session.waiting(for: "\(object.title) to scale", limit: limit) {
+                    [request, replicas] in
+                    // The subresource cannot be watched.
+                    while try await AutoscalingV1.Scale(viewing: session.client.json(request)).status.replicas
+                        != replicas
+                    {
+                        try await SystemWallClock().sleep(for: .milliseconds(250))
+                    }
+                }
+                guard end != nil else { throw CommandError.timedOut(on: object) }
+            }
+            var scaled = object
+            if object.resource.schema != nil { scaled.json[at: "spec.replicas"] = patch[at: "spec.replicas"] }
+            try writer.report(scaled, "scaled")
+        }
         guard count > 0 else { throw CommandError("no objects passed to scale") }
     }
 }

@@ -1,4 +1,5 @@
 internal import ArgumentParser
+internal import ClientSession
 
 /// A command that may talk to a server.
 protocol SessionCommand: AsyncParsableCommand {

@@ -1,4 +1,5 @@
 internal import ArgumentParser
+internal import ClientSession
 internal import KubernetesAPI
 internal import KubernetesClient
 
@@ -25,7 +26,7 @@ struct TaintCommand: ChangingCommand {
             try Self.taint(String($0.dropLast()), needsEffect: false)
         }
         var writer = try self.writer(session, manager: "kubectl-taint")
-        try await ObjectSelection(arguments: Array(names), selectors: self.selectors).forEach(session) { node in
+        try await ObjectSelection(arguments: Array(names), selectors: self.selectors.values).forEach(session) { node in
             guard node.resource.objectPrefix == "node" else {
                 throw CommandError("invalid resource type \(node.resource.kind), only node types are supported")
             }

@@ -1,4 +1,5 @@
 internal import ArgumentParser
+internal import ClientSession
 
 /// `mctl completion SHELL`. The scripts ask the program itself, so they never go out of date.
 struct CompletionCommand: AsyncParsableCommand {
@@ -12,8 +13,8 @@ struct CompletionCommand: AsyncParsableCommand {
     @Argument(help: "The shell.") var shell: Shell
 
     func run() async throws {
-        let name = MctlCommand.name
-        let ask = "\(MctlCommand.name) \(Completions.request)"
+        let name = ClientProgram.name
+        let ask = "\(ClientProgram.name) \(Completions.request)"
         let script =
             switch self.shell {
             // Users complete their aliases with the function of this name.

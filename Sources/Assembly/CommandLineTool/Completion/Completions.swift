@@ -1,6 +1,8 @@
 internal import ArgumentParser
+internal import ClientSession
 internal import Core
 internal import Documents
+internal import History
 internal import KubernetesClient
 
 /// The words that can continue a command line: commands, flags, resource types, and names from the cluster.

@@ -1,4 +1,5 @@
 internal import ArgumentParser
+internal import ClientSession
 internal import Core
 internal import Documents
 internal import KubernetesAPI
@@ -137,7 +138,7 @@ extension ClientConfigCommand {
         func run(_ chain: inout KubeconfigChain) throws -> String {
             let report = try chain.delete(.context, self.name)
             guard chain.currentContext == self.name else { return report }
-            let command = "\(MctlCommand.name) config use-context"
+            let command = "\(ClientProgram.name) config use-context"
             StandardTerminal().writeError(
                 "warning: this removed your active context, use \"\(command)\" to select a different one\n"
             )

@@ -1,3 +1,4 @@
+internal import ClientSession
 internal import Documents
 internal import KubernetesClient
 internal import Linux
@@ -12,7 +13,7 @@ extension ClientProfile {
             user: options.user.last,
             server: options.server
         )
-        self.userAgent = MctlCommand.name
+        self.userAgent = ClientProgram.name
         self.allowsPlugin = { try Preferences.load().allows(plugin: $0) }
         options.override(cluster: &self.cluster)
         options.override(user: &self.user)

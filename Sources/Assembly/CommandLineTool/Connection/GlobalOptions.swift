@@ -1,4 +1,5 @@
 internal import ArgumentParser
+internal import ClientSession
 internal import Documents
 internal import FoundationEssentials
 internal import KubernetesClient
@@ -36,7 +37,7 @@ extension GlobalOptions {
             ("kubeconfig", self.kubeconfig == "/dev/stdin" ? nil : self.kubeconfig), ("context", self.context),
             ("cluster", self.cluster), ("user", self.user.last), ("server", self.server),
         ]
-        return [MctlCommand.name] + flags.compactMap { name, value in value.map { "--\(name)=\($0)" } }
+        return [ClientProgram.name] + flags.compactMap { name, value in value.map { "--\(name)=\($0)" } }
     }
 
     /// Sets what these flags say about a cluster in its kubeconfig entry, and removes what would contradict it.

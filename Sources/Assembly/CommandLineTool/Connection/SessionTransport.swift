@@ -1,3 +1,4 @@
+internal import ClientSession
 internal import Core
 internal import KubernetesClient
 internal import Linux

@@ -1,3 +1,5 @@
+internal import ClientSession
+
 /// A source or destination of `cp`: `PATH`, `POD:PATH` or `NAMESPACE/POD:PATH`.
 struct FileSpec: Hashable, Sendable {
     var namespace: String?

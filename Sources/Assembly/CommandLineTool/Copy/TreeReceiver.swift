@@ -1,5 +1,6 @@
 internal import Archives
 internal import Blocking
+internal import ClientSession
 internal import Linux
 
 /// Unpacks the tar that a pod sends. The pod chooses the names in it, so they are opened only below the destination.

@@ -1,4 +1,5 @@
 internal import Archives
+internal import ClientSession
 internal import Linux
 internal import Synchronization
 

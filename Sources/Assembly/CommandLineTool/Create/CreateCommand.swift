@@ -1,4 +1,5 @@
 internal import ArgumentParser
+internal import ClientSession
 internal import KubernetesClient
 
 /// `mctl create -f FILE`, and the generators of common kinds.
@@ -6,8 +7,8 @@ struct CreateCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "create",
         abstract: "Create objects from files (-f), or from a few flags.",
-        usage: "\(MctlCommand.name) create -f <file> [<options>]\n\(MctlCommand.name) create <subcommand>",
-        discussion: "The options that go with -f are listed by: \(MctlCommand.name) create file --help",
+        usage: "\(ClientProgram.name) create -f <file> [<options>]\n\(ClientProgram.name) create <subcommand>",
+        discussion: "The options that go with -f are listed by: \(ClientProgram.name) create file --help",
         subcommands: [
             File.self, ClusterRole.self, ClusterRoleBinding.self, ConfigMap.self, CronJob.self, Deployment.self,
             Ingress.self, Job.self, Namespace.self, DisruptionBudget.self, PriorityClass.self, Quota.self, Role.self,

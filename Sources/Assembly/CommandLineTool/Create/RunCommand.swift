@@ -1,4 +1,5 @@
 internal import ArgumentParser
+internal import ClientSession
 internal import Core
 internal import Documents
 internal import KubernetesAPI

@@ -1,10 +1,12 @@
 internal import ArgumentParser
+internal import ClientSession
 internal import Core
 internal import Dashboard
 internal import Documents
 internal import KubernetesAPI
 internal import KubernetesClient
 internal import Synchronization
+internal import Why
 
 /// Lends the user's connection to whoever knows the sign-in code. Other users of the machine reach the port, too.
 final class LocalDashboard: DashboardBackend {
@@ -64,7 +66,7 @@ final class LocalDashboard: DashboardBackend {
     private func session(for options: GlobalOptions) -> Session {
         var session = self.session
         // The dashboard runs for long, and custom resources may have been defined since the last question.
-        session.discovery = Session.Discovery()
+        session.forgetResources()
         session.chosenNamespace = options.namespace ?? session.chosenNamespace
         return session
     }

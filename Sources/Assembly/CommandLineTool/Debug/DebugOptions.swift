@@ -1,5 +1,6 @@
 internal import ArgumentParser
 internal import CEL
+internal import ClientSession
 internal import KubernetesAPI
 internal import Wire
 

@@ -1,4 +1,5 @@
 internal import APIRules
+internal import ClientSession
 internal import Core
 internal import Documents
 internal import KubernetesAPI

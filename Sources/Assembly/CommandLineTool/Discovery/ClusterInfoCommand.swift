@@ -1,4 +1,5 @@
 internal import ArgumentParser
+internal import ClientSession
 internal import KubernetesAPI
 internal import KubernetesClient
 
@@ -29,7 +30,7 @@ struct ClusterInfoCommand: SessionCommand {
             "\(style.paint($0, .green)) is running at \(style.paint($1, .yellow))"
         }
         session.terminal.write(
-            lines: lines + ["", "To find out what is wrong in the cluster, use '\(MctlCommand.name) why -A'."]
+            lines: lines + ["", "To find out what is wrong in the cluster, use '\(ClientProgram.name) why -A'."]
         )
     }
 }

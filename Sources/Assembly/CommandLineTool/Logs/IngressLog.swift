@@ -1,3 +1,4 @@
+internal import ClientSession
 internal import KubernetesAPI
 internal import KubernetesClient
 
@@ -31,7 +32,7 @@ struct IngressLog {
 
     /// Prints the lines of all ready nodes.
     func show(through logs: MergedLogs, tail: Int?, follows: Bool, ignoresErrors: Bool) async throws {
-        let nodes = try await self.session.client.list(CoreV1.Node.self).items.filter(\.isReady)
+        let nodes = try await self.session.client.list(CoreV1.Node.self).items.filter(\.status.isReady)
         let sources = nodes.map(\.metadata.name).map { name in
             var request = APIRequest(.get, CoreV1.Node.resource, name: name, subresource: "proxy/ingressLogs")
             request.query = [("origin", self.origin)]

@@ -1,3 +1,4 @@
+internal import ClientSession
 internal import KubernetesClient
 internal import Logging
 internal import NIOCore
@@ -33,7 +34,7 @@ enum ManifestDownload {
             var head = HTTPRequestHead(
                 method: "GET",
                 path: url.path.nonEmpty ?? "/",
-                headers: ["user-agent": MctlCommand.name]
+                headers: ["user-agent": ClientProgram.name]
             )
             head.authority = url.authority
             let response = try await client.execute(head, timeout: .seconds(300))

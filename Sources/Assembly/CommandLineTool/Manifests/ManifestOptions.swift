@@ -1,11 +1,12 @@
 internal import ArgumentParser
+internal import ClientSession
 internal import Documents
 internal import KubernetesAPI
 internal import KubernetesClient
 internal import Linux
 
 /// `-f FILE`, `-R`, `-k`: where manifests come from.
-struct ManifestOptions: ParsableArguments {
+struct ManifestOptions: ParsableArguments, ManifestSource {
     @Option(
         name: [.customShort("f"), .customLong("filename")],
         help: "A file, directory or URL with manifests; -: stdin."
@@ -48,6 +49,12 @@ struct ManifestOptions: ParsableArguments {
         }
         if !problems.isEmpty { failures.append(CommandFailures(problems)) }
         return manifests
+    }
+
+    func manifests(_ session: Session, isLocal: Bool, selector: String, failures: inout [any Error]) async throws
+        -> [Manifest]
+    {
+        try await self.read(session, isLocal: isLocal, selector: selector, failures: &failures)
     }
 
     /// Returns the content of the only file, for `--raw`.

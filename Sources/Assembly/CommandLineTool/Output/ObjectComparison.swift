@@ -1,19 +1,17 @@
+internal import ClientSession
 internal import Documents
 internal import KubernetesClient
 internal import Linux
 
 /// Prints the differences between two versions of objects, with `diff` or the program in `KUBECTL_EXTERNAL_DIFF`.
 struct ObjectComparison {
-    /// An object and its two versions, of which null stands for none.
-    typealias Versions = (object: Manifest, sides: [JSONValue])
-
     /// The names of the two sides.
     var labels: [String]
     var showsManagedFields = false
     var showsSecrets = false
 
     /// Returns the program's exit status, which is 1 if there are differences.
-    func run(_ versions: [Versions]) throws -> Int32 {
+    func run(_ versions: [Manifest.Versions]) throws -> Int32 {
         let words = (CurrentProcess.environment("KUBECTL_EXTERNAL_DIFF")?.nonEmpty ?? "diff -u -N").parts(" ")
         guard let program = words.first.flatMap(UserProgram.init) else {
             throw CommandError("\(words.first ?? "diff") is not on the PATH")

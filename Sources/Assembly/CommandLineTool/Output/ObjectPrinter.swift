@@ -1,4 +1,5 @@
 internal import APIRules
+internal import ClientSession
 internal import Documents
 internal import KubernetesClient
 

@@ -1,4 +1,5 @@
 internal import ArgumentParser
+internal import ClientSession
 internal import Core
 
 /// A command line in kubectl's syntax, which allows more than the argument parser's: flags before the command's name,
@@ -63,7 +64,7 @@ struct Invocation {
         return (sections.filter { !common.contains($0) } + common).joined(separator: "\n\n")
     }
 
-    private var fullName: String { ([MctlCommand.name] + self.path).joined(separator: " ") }
+    private var fullName: String { ([ClientProgram.name] + self.path).joined(separator: " ") }
 
     /// Gives a flag a value unless the command line has one. Throws if the command lacks the flag.
     mutating func setDefault(_ value: String, of flag: String) throws {

@@ -1,3 +1,4 @@
+internal import ClientSession
 internal import Core
 internal import Documents
 internal import KubernetesClient

@@ -1,3 +1,4 @@
+internal import ClientSession
 internal import Core
 internal import KubernetesAPI
 
@@ -28,9 +29,4 @@ extension [String] {
         }
         return Dictionary(members) { _, last in last }
     }
-}
-
-extension IntStr.IntOrString {
-    /// Reads a number as one, and keeps any other text.
-    init(numberOrName text: String) { self = Int32(text).map { Self($0) } ?? Self(text) }
 }

@@ -1,4 +1,5 @@
 internal import ArgumentParser
+internal import ClientSession
 internal import Linux
 
 /// `mctl kustomize DIRECTORY`, which runs an installed `kustomize`, as `-k` does.

@@ -1,4 +1,5 @@
 internal import ArgumentParser
+internal import ClientSession
 internal import Linux
 
 /// `mctl plugin list`. A program `kubectl-foo-bar` on the `PATH` is the command `foo bar`.

@@ -1,3 +1,4 @@
+internal import ClientSession
 internal import NIOCore
 
 /// An address of this machine to listen on.

@@ -1,3 +1,4 @@
+internal import ClientSession
 internal import KubernetesClient
 internal import Linux
 internal import NIOCore

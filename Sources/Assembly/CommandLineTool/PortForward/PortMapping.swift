@@ -1,3 +1,5 @@
+internal import ClientSession
+
 /// A port of this machine and the port of the pod that it stands for.
 struct PortMapping: Hashable, Sendable, CustomStringConvertible {
     /// The local port; 0 means any free port.

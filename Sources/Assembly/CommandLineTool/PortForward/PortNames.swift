@@ -1,3 +1,4 @@
+internal import ClientSession
 internal import KubernetesAPI
 
 /// Resolves port names and Service ports to the pod's port numbers.

@@ -1,4 +1,5 @@
 internal import CEL
+internal import ClientSession
 
 /// The proxy's request filter: comma-separated lists of regular expressions.
 struct ProxyFilter: Sendable {

@@ -1,3 +1,4 @@
+internal import ClientSession
 internal import Glibc
 internal import Linux
 internal import NIOCore

@@ -1,3 +1,4 @@
+internal import ClientSession
 internal import KubernetesAPI
 
 /// The container of a pod that a command targets.

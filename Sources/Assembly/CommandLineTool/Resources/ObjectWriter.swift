@@ -1,4 +1,5 @@
 internal import ArgumentParser
+internal import ClientSession
 internal import Core
 internal import Documents
 internal import KubernetesAPI
@@ -6,14 +7,6 @@ internal import KubernetesClient
 
 /// The flags of all commands that change objects.
 struct ChangeOptions: ParsableArguments {
-    enum DryRun: String, CaseIterable, ExpressibleByArgument {
-        case off = "none"
-        case client, server
-
-        /// The note after a report of what was done.
-        var note: String { self == .off ? "" : self == .client ? " (dry run)" : " (server dry run)" }
-    }
-
     enum Validation: String, CaseIterable, ExpressibleByArgument {
         case strict, `true`, warn, ignore, `false`
 
@@ -26,6 +19,11 @@ struct ChangeOptions: ParsableArguments {
     @Option(help: "The name under which the changed fields are owned.") var fieldManager: String?
     @Option(name: .customLong("validate"), help: "Treatment of unknown and duplicate fields.") var validation:
         Validation?
+}
+
+extension DryRun: ExpressibleByArgument {
+    /// The note after a report of what was done.
+    var note: String { self == .off ? "" : self == .client ? " (dry run)" : " (server dry run)" }
 }
 
 /// A command that changes objects, and reports or prints each.
@@ -57,7 +55,7 @@ extension ChangingCommand {
 struct ObjectWriter {
     let session: Session
     var manager: String
-    var dryRun: ChangeOptions.DryRun
+    var dryRun: DryRun
     var validation: ChangeOptions.Validation?
     var isLocal = false
     var printer = ObjectPrinter(format: .table(isWide: false))

@@ -1,4 +1,5 @@
 internal import ArgumentParser
+internal import ClientSession
 internal import Documents
 internal import KubernetesAPI
 internal import KubernetesClient
@@ -33,7 +34,7 @@ struct RolloutUndoCommand: ChangingCommand {
                 )
             }
             if workload.metadata.annotations[Manifest.lastAppliedKey] != nil {
-                let apply = "'\(MctlCommand.name) apply'"
+                let apply = "'\(ClientProgram.name) apply'"
                 session.terminal.writeError(
                     "Warning: resource \(workload.resource.plural)/\(workload.name) was previously "
                         + "managed with \(apply). Rolling back will not update the \(Manifest.lastAppliedKey) "

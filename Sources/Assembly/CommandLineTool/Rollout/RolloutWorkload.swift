@@ -1,4 +1,5 @@
 internal import ArgumentParser
+internal import ClientSession
 internal import Documents
 internal import KubernetesAPI
 internal import KubernetesClient
@@ -35,12 +36,10 @@ struct RolloutTargets: ParsableArguments {
         guard !self.arguments.isEmpty || !self.files.isEmpty else {
             throw CommandError("required resource not specified")
         }
-        var selectors = try SelectorOptions.parse([])
-        selectors.selector = self.selector
         let selection = ObjectSelection(
             arguments: self.arguments,
             files: self.files,
-            selectors: selectors,
+            selectors: .init(labels: self.selector),
             listsByDefault: true
         )
         try await selection.forEach(session) { found in

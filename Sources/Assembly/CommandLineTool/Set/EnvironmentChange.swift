@@ -1,3 +1,4 @@
+internal import ClientSession
 internal import KubernetesAPI
 
 /// Changes to a list of environment variables.

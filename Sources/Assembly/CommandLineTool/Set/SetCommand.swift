@@ -1,4 +1,5 @@
 internal import ArgumentParser
+internal import ClientSession
 internal import Documents
 internal import Glibc
 internal import KubernetesAPI
@@ -218,7 +219,7 @@ struct SetCommand: AsyncParsableCommand {
 
 extension SetCommand.Action {
     fileprivate func selection(_ names: [String]) -> ObjectSelection {
-        ObjectSelection(arguments: names, files: self.files, selectors: self.selectors, isLocal: self.local)
+        ObjectSelection(arguments: names, files: self.files, selectors: self.selectors.values, isLocal: self.local)
     }
 
     /// Changes the objects, and reports those that differ afterwards.

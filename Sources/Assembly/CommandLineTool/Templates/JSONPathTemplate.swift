@@ -1,4 +1,5 @@
 internal import APIRules
+internal import ClientSession
 internal import Documents
 
 /// The template of `-o jsonpath`: text with paths in braces, and `{range PATH}` … `{end}`.

@@ -1,3 +1,5 @@
+internal import ClientSession
+
 /// Reads the bytes of a template from left to right.
 struct TemplateScanner {
     private var rest: ArraySlice<UInt8>

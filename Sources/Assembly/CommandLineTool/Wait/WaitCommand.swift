@@ -1,4 +1,5 @@
 internal import ArgumentParser
+internal import ClientSession
 internal import Core
 internal import Documents
 internal import KubernetesAPI
@@ -30,7 +31,7 @@ struct WaitCommand: SessionCommand {
         var writer = ObjectWriter(session: session, manager: "", dryRun: .off, printer: try self.printing.printer())
         var failures = [any Error]()
         var objects = [Manifest]()
-        let selection = ObjectSelection(arguments: self.targets, files: self.files, selectors: self.selectors)
+        let selection = ObjectSelection(arguments: self.targets, files: self.files, selectors: self.selectors.values)
         for query in try await selection.queries(session, failures: &failures) {
             await failures.collect { objects += try await Self.find(query, for: condition, limit: rest(), session) }
         }

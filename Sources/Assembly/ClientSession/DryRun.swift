@@ -1,0 +1,5 @@
+/// The values of `--dry-run`.
+package enum DryRun: String, CaseIterable, Sendable {
+    case off = "none"
+    case client, server
+}
