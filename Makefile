@@ -341,19 +341,21 @@ compare/openapi: ## The running cluster's API, beside that of a Kubernetes relea
 # --- make bench: Sources/Guide.docc/Benchmarks.md explains the rows. KUBERNETES is a directory with its programs.
 
 BENCH := $(RELEASE)/martlet-bench
-# The flags that api and node share. FLAGS sets sizes, which martlet-bench lists with --help.
+# All but scale, soak and pause take these. FLAGS sets sizes, which martlet-bench lists with --help.
 COMPARISON = $(call option,--kubernetes-programs,KUBERNETES) $(call option,--former,FORMER) \
     $(call option,--rounds,ROUNDS) $(call option,--rows,ROWS) --results .build/bench-$(@F).tsv $(FLAGS)
+SCRIPT_VARIABLES := QUICK NODES KUBE_PROXY COREDNS ENVTEST CLIENT_GO
+SCRIPT = $(WITH_TOOLS) $(foreach name,$(SCRIPT_VARIABLES),$(name)='$($(name))') $(BENCH) $(@F) $(COMPARISON)
 
 # These programs are not packaged.
 $(BENCH) $(RELEASE)/informer-bench $(RELEASE)/WebsiteOperator: release
 	$(SWIFT) build $(RELEASE_FLAGS) --product $(@F)
 
-bench/footprint: $(BENCH) ## The start, the idle costs and a pod's start; KUBERNETES.
-	$(BENCH) cluster $(call option,--kubernetes-programs,KUBERNETES)
+bench/footprint: $(BENCH) ## The start, the idle costs and the cgroup drivers; KUBERNETES.
+	$(BENCH) footprint $(COMPARISON)
 
 bench/store: peers $(BENCH) ## The store beside Debian's etcd; QUICK=1.
-	$(BENCH) store $(if $(QUICK),--seconds 1 --restart-keys 100000 --failovers 1,--seconds 10)
+	$(BENCH) store $(if $(QUICK),--seconds 1 --restart-keys 100000 --failovers 1,--seconds 10) $(COMPARISON)
 
 bench/api: peers $(BENCH) ## The API server; KUBERNETES, FORMER=FILE, ROWS, ROUNDS, FLAGS, QUICK=1.
 	$(BENCH) api $(if $(QUICK),--seconds 0.3 --pods 1000 --large 50 --crowd 1000) \
@@ -363,7 +365,7 @@ bench/node: test-deps $(BENCH) ## A node and its runtime, beside containerd; the
 	$(WITH_TOOLS) $(BENCH) node $(if $(QUICK),--pods 5 --cri-together 10 --pulls 1) $(COMPARISON)
 
 bench/scheduler: $(BENCH) ## The scheduler on NODES hollow nodes, beside the process PID on KUBECONFIG's server.
-	$(BENCH) scheduler $(call option,--nodes,NODES) $(if $(PID),--kubeconfig $(KUBECONFIG) --pid $(PID))
+	$(BENCH) scheduler $(call option,--nodes,NODES) $(if $(PID),--kubeconfig $(KUBECONFIG) --pid $(PID)) $(COMPARISON)
 
 bench/scale: $(BENCH) ## The control plane with 5,000 hollow nodes and 150,000 pods; FLAGS, QUICK=1.
 	$(BENCH) scale $(if $(QUICK),--nodes 500 --seconds 30) $(FLAGS)
@@ -375,37 +377,35 @@ bench/soak: $(BENCH) ## What grows, leaks or gets stuck under churn; MINUTES, RA
 bench/pause: $(BENCH) ## A cluster that is stopped for PAUSE=10 minutes, and starved for STARVE=10.
 	$(SUDO) $(BENCH) pause --pause-minutes $(or $(PAUSE),10) --starve-minutes $(or $(STARVE),10)
 
-bench/cli: test-deps release ## mctl beside kubectl, and the dashboard; QUICK=1.
+bench/cli: test-deps $(BENCH) ## mctl beside kubectl, and the dashboard; QUICK=1.
 	$(call install,time)
-	$(SUDO) env QUICK=$(QUICK) Tests/Benchmarks/cli.sh $(RELEASE)/martlet .build/tools/bin/kubectl
+	$(SCRIPT)
 
-bench/client: peers $(RELEASE)/informer-bench $(RELEASE)/WebsiteOperator ## An informer and an operator; KUBERNETES, CLIENT_GO=FILE, FLAGS, QUICK=1.
-	$(SUDO) Tests/Benchmarks/informer.py $(RELEASE) $(call option,--kubernetes,KUBERNETES) \
-	    $(call option,--client-go,CLIENT_GO) $(if $(QUICK),--pods 1000) $(FLAGS)
+bench/client: peers $(BENCH) $(RELEASE)/informer-bench $(RELEASE)/WebsiteOperator ## An informer and an operator; KUBERNETES, CLIENT_GO=FILE, QUICK=1.
+	$(SCRIPT)
 
-bench/cluster: peers release ## Joining NODES at once, the pod network, and failovers.
+bench/cluster: peers $(BENCH) ## Joining NODES at once, the pod network, and failovers.
 	$(call install,iperf3 iputils-ping)
-	$(SUDO) Tests/Benchmarks/cluster.sh $(RELEASE)/martlet $(NODES)
+	$(SCRIPT)
 
-bench/tunnel: peers release ## Exec and logs behind NAT, and the pause after a new address.
-	$(SUDO) Tests/Benchmarks/tunnel.sh $(RELEASE)/martlet
+bench/tunnel: peers $(BENCH) ## Exec and logs behind NAT, and the pause after a new address.
+	$(SCRIPT)
 
 bench/develop: peers $(BENCH) ## Named clusters, their copies and envtest; KUBERNETES, ENVTEST=FILE.
-	$(SUDO) env KUBERNETES='$(KUBERNETES)' ENVTEST='$(ENVTEST)' Tests/Benchmarks/develop.sh $(RELEASE)/martlet
+	$(SCRIPT)
 
-bench/network: peers release ## Services, policies, DNS, ingress and waking; KUBE_PROXY=FILE, COREDNS=FILE, PARTS, QUICK=1.
+bench/network: peers $(BENCH) ## Services, policies, DNS, ingress and waking; KUBE_PROXY=FILE, COREDNS=FILE, ROWS, QUICK=1.
 	$(call install,dnsperf dnsmasq-base)
-	$(SUDO) env QUICK=$(QUICK) KUBE_PROXY=$(KUBE_PROXY) COREDNS=$(COREDNS) \
-	    Tests/Benchmarks/network.sh $(RELEASE)/martlet $(PARTS)
+	$(SCRIPT)
 
-bench/scrape: peers release ## A scrape of a node with 100 pods; KUBERNETES.
-	$(SUDO) Tests/Benchmarks/scrape.sh $(RELEASE)/martlet $(KUBERNETES)
+bench/scrape: peers $(BENCH) ## A scrape of a node with 100 pods; KUBERNETES.
+	$(SCRIPT)
 
-bench/tls: peers release ## Idle memory, a TLS connection and a webhook call; FORMER=FILE.
-	$(SUDO) Tests/Benchmarks/tls.py $(RELEASE)/martlet $(FORMER)
+bench/tls: peers $(BENCH) ## Idle memory, a TLS connection and a webhook call; FORMER=FILE.
+	$(SCRIPT)
 
-bench/restore: peers release ## A restore of 1 GiB, and a worker's time to follow; KUBERNETES, QUICK=1.
-	$(SUDO) env $(if $(QUICK),MEGABYTES=100) Tests/Benchmarks/restore.sh $(RELEASE)/martlet $(KUBERNETES)
+bench/restore: peers $(BENCH) ## A restore of 1 GiB, and a worker's time to follow; KUBERNETES, QUICK=1.
+	$(SCRIPT)
 
 HOT_SYMBOLS := Sources/Packaging/hot-symbols.gz
 

@@ -1,11 +1,19 @@
 """A client with which benchmarks fill an API server: kubectl would take longer than what they measure."""
-import base64, http.client, json, re, ssl, threading
+import base64, http.client, json, os, re, ssl, threading
 from concurrent.futures import ThreadPoolExecutor
 
 
+def report(row, measure, value, contender=None):
+    """Records a reading, as the function in common.sh does."""
+    line = f"{row}\t{contender or os.environ['CONTENDER']}\t{measure}\t{value:f}"
+    print(line, flush=True)
+    with open(os.environ["RESULTS"], "a") as results: print(line, file=results)
+
+
 class Client:
-    def __init__(self, directory):
-        """Reads the kubeconfig of `martlet up` in a directory, beside which it puts the client's certificate."""
+    def __init__(self):
+        """Reads the kubeconfig in the script's directory, beside which it puts the client's certificate."""
+        directory = os.environ["D"]
         text = open(directory + "/kubeconfig").read()
 
         def field(name): return re.search(name + r'"?: *"?([^"\s]+)', text)[1]

@@ -1,31 +1,18 @@
 #!/bin/bash
-# `make bench NAME=cluster`: what a cluster of several nodes costs and how fast it heals, in namespaces of this machine.
-# Usage: cluster.sh MARTLET [NODES], where NODES workers join at once in the last row.
-set -uo pipefail
-export PATH=$PATH:/usr/sbin:/sbin ETCDCTL_API=3
-[ $$ = 1 ] || exec unshare --mount --net --pid --fork --mount-proc --kill-child "$BASH" "$0" "$@"
-M=$(realpath "$1") many=${2:-100} D=$(mktemp -d)
-F="--data-dir $D/data --state-dir $D/state --kubeconfig $D/kubeconfig"
-export KUBECONFIG=$D/kubeconfig
-# shellcheck source=../ClusterTests/Functions/local-cluster.sh
-. "$(dirname "$0")/../ClusterTests/Functions/local-cluster.sh"
-until_true() { for _ in $(seq 1200); do "$@" >/dev/null 2>&1 && return; sleep 0.05; done; return 1; }
-reset() { $M reset --force $F >/dev/null; }
-trap 'reset; rm -rf $D' EXIT
-trap exit INT TERM
-ip link set lo up
-
-row() { printf '%-58s %s\n' "$1" "$2"; }
-up() { $M up $F "$@" > $D/up 2>&1 || { tail $D/up >&2; exit 1; }; }
-timed() { local name=$1 start=$(milliseconds); shift; "$@"; row "$name" "$(($(milliseconds) - start)) ms"; }
+# `make bench NAME=cluster`: what a cluster of several nodes costs and how fast it heals. NODES workers join at once in
+# the last row.
+# shellcheck source=common.sh
+. "$(dirname "$0")/common.sh"
+many=${NODES:-100}
 
 timed "up --nodes 3, to three Ready nodes" up --nodes 3 --network-backend routes
 timed "a fourth node joins, to Ready" up --nodes 4
-row "a worker's anonymous memory" "$(awk '/^RssAnon/ { print int($2 / 1024) }' /proc/$(process_of node-4)/status) MiB"
+report "a worker" "anonymous memory (MiB)" $(memory_of $(process_of node-4))
 
 # The host's iperf3 and ping, in the network namespaces of two pods or of their nodes.
 up --detach --sample
-${M%martlet}mctl scale deployment hello --replicas 8 >/dev/null; ${M%martlet}mctl rollout status deployment hello >/dev/null
+must mctl scale deployment hello --replicas 8
+must mctl rollout status deployment hello
 # shellcheck disable=SC2012 # Martlet names these files.
 in_pod() { local name=$1; shift; node exec $name -- nsenter --net=$(ls -d $D/state/nodes/$name/netns/* | head -n 1) "$@"; }
 in_node() { local name=$1; shift; node exec $name -- "$@"; }
@@ -35,7 +22,8 @@ for place in node pod; do
     until_true eval "in_$place node-3 ss -ltn | grep -q 5201"
     rate=$(in_$place node-2 iperf3 --client $target --time 3 --json | jq '.end.sum_received.bits_per_second / 1e8 | floor / 10')
     time=$(in_$place node-2 ping -q -f -c 20000 $target | awk -F / '/^rtt/ { print $5 * 1000 }')
-    row "$place to $place across nodes, by routes" "$rate Gbit/s, $time µs a round trip"
+    report "$place to $place across nodes, by routes" "rate (Gbit/s)" "$rate"
+    report "$place to $place across nodes, by routes" "round trip (µs)" "$time"
 done
 
 # The kubelet's time for the pull, unpacking included, beside iperf3's for as many bytes. A veth pair has no rate.
@@ -44,13 +32,14 @@ import_image node-1 large:1 200
 in_node node-2 iperf3 --server --one-off --daemon
 until_true eval "in_node node-2 ss -ltn | grep -q 5201"
 link=$(in_node node-1 iperf3 --client $(address_of node-2) --time 3 --json | jq .end.sum_received.bits_per_second)
-${M%martlet}mctl apply -f - >/dev/null <<< '---
+mctl apply -f - >/dev/null <<< '---
 {apiVersion: v1, kind: Pod, metadata: {name: large}, spec: {nodeName: node-2, containers: [{name: c, image: "large:1"}]}}'
-pulled() { ${M%martlet}mctl get events | grep -oP 'pulled image "large:1" in \K[0-9.]+(?=s )'; }
+pulled() { mctl get events | grep -oP 'pulled image "large:1" in \K[0-9.]+(?=s )'; }
 # Polling would take processor time from the transfer.
 sleep 10; until_true pulled
 share=$(jq -n "200e6 * 8 / $link / $(pulled) * 100 | floor")
-row "an image of 200 MB to a second node, at 1 Gbit/s" "$(pulled) s, $share % of the link's rate"
+report "an image of 200 MB to a second node, at 1 Gbit/s" "time (s)" "$(pulled)"
+report "an image of 200 MB to a second node, at 1 Gbit/s" "share of the link's rate (%)" "$share"
 reset
 
 up --nodes 3 --control-planes 3
@@ -61,7 +50,8 @@ for fault in kill pause cut; do
         fault_$fault $victim; writes_go_on; writes_go_on; until_true node start $victim
         end_load > $D/verdict
         gap=$(awk 'NR > 1 && $2 - last > gap { gap = $2 - last } { last = $2 } END { print gap }' $D/load.acknowledged)
-        row "longest pause in writes, the store's leader hit by: $fault" "$gap ms; $(cat $D/verdict)"
+        report "the store's leader hit by: $fault" "longest pause in writes (ms)" "$gap"
+        ! grep '[1-9]' $D/verdict || fail "writes were lost, stale or not watched once"
     done
 done
 reset

@@ -7,6 +7,7 @@ Usage: dashboard.py URL CODE, with what `mctl dashboard` has printed.
 import statistics
 import sys
 
+from apiclient import report
 from selenium import webdriver
 from selenium.webdriver.chrome.service import Service
 from selenium.webdriver.common.by import By
@@ -36,16 +37,15 @@ def measure(driver, url, code):
     driver.find_element(By.NAME, "token").send_keys(code + "\n")
     driver.find_element(By.CLASS_NAME, "rows")
     driver.execute_cdp_cmd("Page.addScriptToEvaluateOnNewDocument", {"source": NOTE_FIRST_ROW})
-    loads = []
     for _ in range(5):
         driver.refresh()
-        loads.append(driver.execute_async_script("firstRow.then(arguments[0])"))
+        report("dashboard", "first data (ms)", driver.execute_async_script("firstRow.then(arguments[0])"))
         WebDriverWait(driver, 120).until(lambda _: "loading" not in driver.find_element(By.CLASS_NAME, "titles").text)
-    print(f"{'dashboard: first data':30} {min(loads):6.0f} ms (median {statistics.median(loads):.0f} ms)")
 
     pods = int(driver.find_element(By.CLASS_NAME, "table").get_attribute("aria-rowcount")) - 1
     percentiles = statistics.quantiles(driver.execute_async_script(SCROLL), n=100)
-    print(f"{f'dashboard: frames, {pods:,} pods':30} {percentiles[49]:6.1f} ms p50 {percentiles[94]:6.1f} ms p95")
+    for rank in 50, 95:
+        report("dashboard", f"frames with {pods:,} pods, p{rank} (ms)", percentiles[rank - 1])
 
 
 def main():

@@ -1,8 +1,8 @@
-"""Prints the time from a new Ingress to its first answer, beside many that each have a Service. Run by ingress.sh."""
-import http.client, statistics, sys, time
-from apiclient import Client
+"""Reports the time from a new Ingress to its first answer, beside many that each have a Service. Run by ingress.sh."""
+import http.client, sys, time
+from apiclient import Client, report
 
-client, count, rounds = Client(sys.argv[1]), int(sys.argv[2]), int(sys.argv[3])
+client, count, rounds = Client(), int(sys.argv[1]), int(sys.argv[2])
 INGRESSES = "/apis/networking.k8s.io/v1/namespaces/default/ingresses"
 
 
@@ -38,13 +38,10 @@ client.send_all(request for name in names for request in backend(name))
 client.send_all(ingress(name, name) for name in names)
 wait(lambda: all(item["status"]["loadBalancer"] for item in client.send("GET", INGRESSES)["items"]), 3)
 wait(lambda: all(map(is_served, names)), 1)
-times = []
 for number in range(rounds):
     # The former change's status and worker come to rest.
     time.sleep(3)
     start = time.monotonic()
     client.send(*ingress(f"new-{number}", "web"))
     wait(lambda: is_served(f"new-{number}"), 0.01)
-    times.append(time.monotonic() - start)
-print(f"ingress, {count:,} Ingresses: a new one is served after {statistics.median(times):.2f} s,",
-      f"at most {max(times):.2f} (aim: 1)")
+    report(f"ingress, beside {count:,}", "a new one is served (s)", time.monotonic() - start)

@@ -1,22 +1,14 @@
 #!/bin/bash
 # A part of `make bench NAME=network`: the time from a change of NetworkPolicies to its rules in the kernel, in a cluster of
-# 5,000 pods, in namespaces of this machine. 100 of the pods run on the measured node, each of another workload.
-# Usage: policy.sh MARTLET [PODS [RUNNING]]
-set -uo pipefail
-export PATH=$PATH:/usr/sbin:/sbin
-[ $$ = 1 ] || exec unshare --mount --net --pid --fork --mount-proc --kill-child "$BASH" "$0" "$@"
-M=$(realpath "$1") D=$(mktemp -d)
-F="--data-dir $D/data --state-dir $D/state --kubeconfig $D/kubeconfig"
-trap '$M reset --force $F >/dev/null; rm -rf $D' EXIT
-trap exit INT TERM
-ip link set lo up; ip link add up0 up type veth peer name up1; ip link set up1 up
-ip address add 192.0.2.1/24 dev up0; ip route add default via 192.0.2.2
+# 5,000 PODS. 100 of them are RUNNING on the measured node, each of another workload.
+# shellcheck source=common.sh
+. "$(dirname "$0")/common.sh"
 
-$M up $F --detach --sample --node-name measured > $D/up 2>&1 || { tail $D/up >&2; exit 1; }
-PYTHONPATH=$(dirname "$0") python3 -B - $D ${2:-5000} ${3:-100} <<'PYTHON'
+up --detach --sample --node-name measured
+python3 - ${PODS:-5000} ${RUNNING:-100} <<'PYTHON'
 import socket, struct, subprocess, sys, time
-from apiclient import Client
-api, pods, running = Client(sys.argv[1]), int(sys.argv[2]), int(sys.argv[3])
+from apiclient import Client, report
+api, pods, running = Client(), int(sys.argv[1]), int(sys.argv[2])
 spaces = [f"s{number}" for number in range(50)]
 
 def pod(number, node):
@@ -52,7 +44,7 @@ def generation():
     netlink.send(struct.pack("=IHHII4x", 20, 10 << 8 | 16, 1, 0, 0))
     return netlink.recv(4096)[24:28]
 def measure(name, requests, peers):
-    """Prints the time from the answer to the last request to the last transaction, after which all peers are known."""
+    """Reports the time from the answer to the last request to the last transaction, after which all peers are known."""
     time.sleep(1)
     seen, begin = generation(), time.monotonic()
     api.send_all(requests)
@@ -65,8 +57,8 @@ def measure(name, requests, peers):
         found = table.count(": jump egress-class")
         if found == peers and generation() == seen: break
         if time.monotonic() > start + 60: sys.exit(f"{name}: {found} of {peers} peers are in the table")
-    sent = f" (after {(start - begin) * 1000:.0f} ms of requests)" if len(requests) > 1 else ""
-    print(f"{name:<58} {(last - start) * 1000:.0f} ms{sent}", flush=True)
+    if len(requests) > 1: report(name, "requests (ms)", (start - begin) * 1000)
+    report(name, "last answer to rules (ms)", (last - start) * 1000)
 
 everyone = [{"namespaceSelector": {"matchExpressions": [{"key": "kubernetes.io/metadata.name", "operator": "In", "values": spaces}]}}]
 first = policy("s0", "all", {"podSelector": {}, "ingress": [{"from": everyone}], "egress": [{"to": everyone}]})

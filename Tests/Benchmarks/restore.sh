@@ -1,57 +1,38 @@
 #!/bin/bash
 # `make bench NAME=restore`: the time from the start of a restore to an API that serves, and to a worker that acts on it.
-# Usage: restore.sh MARTLET [DIRECTORY], where DIRECTORY has the kube-apiserver to compare with. MEGABYTES sets the
-# size of the store, and ROUNDS the number of restores.
-set -uo pipefail
-export PATH=$PATH:/usr/sbin:/sbin ETCDCTL_API=3
-M=$(realpath "$1") peers=${2:-} megabytes=${MEGABYTES:-1024} rounds=${ROUNDS:-3} here=$(dirname "$0")
-if [ $$ != 1 ]; then
-    for name in martlet ${peers:+kubernetes} worker; do
-        SIDE=$name unshare --mount --net --pid --fork --mount-proc --kill-child "$BASH" "$0" "$@" || exit
-    done
-    exit
-fi
-D=$(mktemp -d) address=192.0.2.1 quota=$((4 << 30))
-F="--data-dir $D/data --state-dir $D/state --kubeconfig $D/kubeconfig"
-export KUBECONFIG=$D/kubeconfig
-# shellcheck source=../ClusterTests/Functions/local-cluster.sh
-. "$here/../ClusterTests/Functions/local-cluster.sh"
-# shellcheck source=real-kubernetes.sh
-. "$here/real-kubernetes.sh"
-fail() { tail $D/*.log >&2; exit 1; }
-until_true() { for _ in $(seq 1200); do "$@" >/dev/null 2>&1 && return; sleep 0.05; done; fail; }
-quietly() { "$@" >> $D/commands.log 2>&1 || fail; }
-mctl() { ${M%martlet}mctl "$@"; }
-row() { printf '%-72s %6d ms\n' "$1" $(($(milliseconds) - start)); }
-trap '[ ! -d $D/data ] || $M reset --force $F >/dev/null; rm -rf $D' EXIT
-trap exit INT TERM
-printf '%s\n' 'link set lo up' 'link add eth0 up type bridge' "address add $address/24 dev eth0" \
-    'route add default via 192.0.2.2' | ip -batch -
+# MEGABYTES sets the size of the store.
+# shellcheck source=common.sh
+. "$(dirname "$0")/common.sh"
+megabytes=${MEGABYTES:-$(size 1024 100)} quota=$((4 << 30))
 
 # Both stores pack values of 64 kB into their pages with little waste.
 fill() {
-    PYTHONPATH=$here python3 -B - $D $megabytes <<'PYTHON' || fail
+    must python3 - $megabytes <<'PYTHON'
 import secrets, sys
 from apiclient import Client
-client, path = Client(sys.argv[1]), "/api/v1/namespaces/default/configmaps"
+client, path = Client(), "/api/v1/namespaces/default/configmaps"
 item = {"metadata": {"generateName": "fill-"}, "data": {"a": secrets.token_hex(32_000)}}
-client.send_all([("POST", path, item)] * (16 * int(sys.argv[2])))
+client.send_all([("POST", path, item)] * (16 * int(sys.argv[1])))
 client.send("POST", path, {"metadata": {"name": "last"}})
 PYTHON
 }
 serves() { mctl get --raw /readyz && mctl get configmap last; }
-size_of() { echo $(($(stat -c %s $1) >> 20)) MiB; }
+# Reports the restore that began at $start.
+report_restore() {
+    report "restore of $megabytes MB" "API serves (ms)" $(($(milliseconds) - start))
+    report "restore of $megabytes MB" "backup (MiB)" $(($(stat -c %s $D/backup) >> 20))
+}
 
 measure_martlet() {
-    quietly $M up --detach --quota-backend-bytes $quota $F
+    up --detach --quota-backend-bytes $quota
     fill
-    quietly $M backup $D/backup --data-dir $D/data
-    for _ in $(seq $rounds); do
-        quietly $M reset --force $F
+    must $M backup $D/backup --data-dir $D/data
+    for _ in 1 2 3; do
+        must $M reset --force $F
         sync; start=$(milliseconds)
-        quietly $M restore $D/backup $F
+        must $M restore $D/backup $F
         until_true serves
-        row "martlet restore of $(size_of $D/backup), to a serving API"
+        report_restore
     done
 }
 
@@ -61,41 +42,48 @@ measure_kubernetes() {
     start_apiserver
     until_true mctl get namespace default
     fill
-    quietly etcdctl --command-timeout 10m snapshot save $D/backup
-    for _ in $(seq $rounds); do
+    must etcdctl --command-timeout 10m snapshot save $D/backup
+    for _ in 1 2 3; do
         kill -KILL $(jobs -p); wait 2>/dev/null; rm -r $D/etcd
         sync; start=$(milliseconds)
-        quietly etcdctl snapshot restore $D/backup --data-dir $D/etcd
+        must etcdctl snapshot restore $D/backup --data-dir $D/etcd
         start_etcd --quota-backend-bytes $quota
         until_true etcdctl endpoint health
         start_apiserver
         until_true serves
-        row "etcdctl snapshot restore of $(size_of $D/backup), etcd and kube-apiserver"
+        report_restore
     done
 }
 
 run() {
     local spec='{"spec": {"nodeName": "node-2", "terminationGracePeriodSeconds": 0}}'
-    quietly mctl run $1 --image idle:1 --overrides "$spec" --command -- /bin/busybox sleep $2
+    must mctl run $1 --image idle:1 --overrides "$spec" --command -- /bin/busybox sleep $2
 }
 runs() { pgrep -fx "/bin/busybox sleep $1"; }
 has_followed() { runs 86401 && ! runs 86402; }
 
 # The worker runs all the time. It must start the pod that the backup has, and end the one that it lacks.
 measure_worker() {
-    quietly $M up --nodes 2 $F
+    up --nodes 2
     import_image node-2 idle:1 0
     run saved 86401; until_true runs 86401
-    quietly at node-1 backup $D/backup
-    for _ in $(seq $rounds); do
-        quietly mctl delete pod saved
+    must at node-1 backup $D/backup
+    for _ in 1 2 3; do
+        must mctl delete pod saved
         run later 86402; until_true runs 86402
         start=$(milliseconds)
-        at node-1 restore --force $D/backup >> $D/commands.log &
+        at node-1 restore --force $D/backup >> $D/restore.log &
         until_true has_followed
-        row "a small restore, to a worker that runs its pods and no others"
+        report "a small restore" "a worker runs its pods and no others (ms)" $(($(milliseconds) - start))
         wait $!
     done
 }
 
-measure_$SIDE
+if [ $CONTENDER = kubernetes ]; then
+    measure_kubernetes
+else
+    measure_martlet
+    must reset
+    rm $D/backup
+    measure_worker
+fi

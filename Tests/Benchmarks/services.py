@@ -1,25 +1,11 @@
-"""The load and the probes of network.sh. Every proxy is measured in the same way: by its metrics and by packets."""
-import http.client, ipaddress, json, os, signal, socket, ssl, statistics, struct, subprocess, sys, time
-from concurrent.futures import ThreadPoolExecutor
+"""The load and the probes of services.sh. Every proxy is measured in the same way: by its metrics and by packets."""
+import http.client, ipaddress, os, signal, socket, statistics, struct, subprocess, sys, time
+from apiclient import Client, report
 
 QUICK = bool(os.environ.get("QUICK"))
 SYNC_TIMEOUT = int(os.environ.get("SYNC_TIMEOUT", 120 if QUICK else 600))
 SERVICES = "/api/v1/namespaces/default/services"
 SLICES = "/apis/discovery.k8s.io/v1/namespaces/default/endpointslices"
-
-
-class API:
-    def __init__(self):
-        self.connection = http.client.HTTPSConnection("192.0.2.1", 6443, context=ssl._create_unverified_context())
-
-    def call(self, method, path, body=None):
-        headers = {"Authorization": "Bearer bench", "Content-Type": "application/json"}
-        self.connection.request(method, path, body and json.dumps(body), headers)
-        response = self.connection.getresponse()
-        text = response.read()
-        # What an earlier round has made stays.
-        if response.status >= 300 and (method, response.status) != ("POST", 409):
-            raise OSError(f"{method} {path}: {text}")
 
 
 def cluster_ip(number):
@@ -51,21 +37,18 @@ def wait(condition, pause):
     raise TimeoutError
 
 
-def load(count):
-    wait(lambda: API().call("GET", SERVICES + "/kubernetes") is None, 0.1)
+def load(first, end):
+    api = Client()
     node = {"metadata": {"name": "node"}, "status": {"addresses": [{"type": "InternalIP", "address": "192.0.2.2"}]}}
-    API().call("POST", "/api/v1/nodes", node)
+    if first == 0:
+        api.send("POST", "/api/v1/nodes", node)
 
-    def create(first):
-        api = API()
-        for number in range(first, count, 8):
-            spec = {"clusterIP": cluster_ip(number), "ports": [{"port": 80}]}
-            # Those of the round before would be refused for their addresses.
-            if count == 10 or number >= 10:
-                api.call("POST", SERVICES, {"metadata": {"name": f"s{number}"}, "spec": spec})
-                api.call("POST", SLICES, endpoint_slice(number, pod_ips(number)))
+    def requests(number):
+        spec = {"clusterIP": cluster_ip(number), "ports": [{"port": 80}]}
+        yield "POST", SERVICES, {"metadata": {"name": f"s{number}"}, "spec": spec}
+        yield "POST", SLICES, endpoint_slice(number, pod_ips(number))
 
-    list(ThreadPoolExecutor(8).map(create, range(8)))
+    api.send_all(request for number in range(first, end) for request in requests(number))
 
 
 def serve():
@@ -106,7 +89,7 @@ def change(api, number, addresses):
     time.sleep(1.1)
     before = sync_time()
     start = time.monotonic()
-    api.call("PUT", f"{SLICES}/s{number}", endpoint_slice(number, addresses))
+    api.send("PUT", f"{SLICES}/s{number}", endpoint_slice(number, addresses))
     wait(lambda: any(connect(number)[0] == addresses[-1] for _ in range(10)), 0.0005)
     seen = time.monotonic() - start
     wait(lambda: sync_time()[1] > before[1], 0.05)
@@ -114,7 +97,7 @@ def change(api, number, addresses):
 
 
 def measure(count, log, name, command):
-    start, last, api = time.monotonic(), count - 1, API()
+    start, last, api = time.monotonic(), count - 1, Client()
     proxy = subprocess.Popen(command, stdout=open(log, "w"), stderr=subprocess.STDOUT, start_new_session=True)
     try:
         wait(lambda: connect(last, timeout=0.02), 0.01)
@@ -127,22 +110,24 @@ def measure(count, log, name, command):
         turns = range(3 if QUICK else 11)
         changes = [change(api, last, pod_ips(last)[turn % 2 :] + [f"10.255.0.{turn + 1}"]) for turn in turns]
         sync, seen = (statistics.median(values) * 1e3 for values in zip(*changes))
-        memory = next(int(line.split()[1]) for line in open(f"/proc/{proxy.pid}/status") if "RssAnon" in line) >> 10
-        print(
-            f"{name:20} {count:9} {full * 1e3:8.0f} ms {ready * 1e3:10.0f} ms {sync:8.1f} ms {seen:10.1f} ms",
-            f"{first * 1e6:10.1f} µs {memory:5} MiB",
-        )
+        memory = next(int(line.split()[1]) for line in open(f"/proc/{proxy.pid}/status") if "RssAnon" in line) / 1024
+        readings = {
+            "full sync (ms)": full * 1e3, "start to last Service (ms)": ready * 1e3, "one change (ms)": sync,
+            "PUT to packet (ms)": seen, "first packet (µs)": first * 1e6, "anonymous memory (MiB)": memory,
+        }
+        for title, value in readings.items():
+            report(f"proxy, {count} Services", title, value, name)
     except TimeoutError:
-        sys.exit(f"{name:20} {count:9} not programmed within {SYNC_TIMEOUT} s")
+        sys.exit(f"{name} has not programmed {count} Services within {SYNC_TIMEOUT} s")
     finally:
         os.killpg(proxy.pid, signal.SIGKILL)
         proxy.wait()
-        API().call("PUT", f"{SLICES}/s{last}", endpoint_slice(last, pod_ips(last)))
+        Client().send("PUT", f"{SLICES}/s{last}", endpoint_slice(last, pod_ips(last)))
 
 
 if sys.argv[1] == "serve":
     serve()
 elif sys.argv[1] == "load":
-    load(int(sys.argv[2]))
+    load(int(sys.argv[2]), int(sys.argv[3]))
 else:
     measure(int(sys.argv[2]), sys.argv[3], sys.argv[4], sys.argv[5:])

@@ -1,24 +1,17 @@
-#!/usr/bin/env python3
-"""`make bench NAME=tls`: a node's idle memory, and the API server's CPU time for a TLS handshake and a webhook call.
-
-Usage: tls.py MARTLET... as root. The programs take turns, each on a new cluster in namespaces of its own.
-"""
+"""Reports the API server's CPU time for a new TLS connection and a webhook call. Run by tls.sh."""
 import base64
 import http.client
 import http.server
 import json
-import os
 import pathlib
 import socket
 import ssl
-import statistics
 import subprocess
-import sys
-import tempfile
 import threading
-import time
 
-ROUNDS, REQUESTS, IDLE_SECONDS = 3, 1000, 15
+from apiclient import report
+
+REQUESTS = 1000
 ADDRESS = "192.0.2.1"
 CONFIG_MAPS = "/api/v1/namespaces/default/configmaps?dryRun=All"
 WEBHOOKS = "/apis/admissionregistration.k8s.io/v1/validatingwebhookconfigurations"
@@ -49,20 +42,10 @@ def run(command):
     return subprocess.run(command, shell=True, check=True, text=True, capture_output=True).stdout
 
 
-def processes(pattern):
-    return [pathlib.Path("/proc", pid) for pid in run(f"pgrep '{pattern}'").split()]
-
-
-def idle_mebibytes():
-    time.sleep(IDLE_SECONDS)
-    lines = [line for place in processes("^martlet") for line in (place / "smaps_rollup").read_text().splitlines()]
-    return sum(int(line.split()[1]) for line in lines if line.startswith("Pss_Anon")) / 1024
-
-
 def microseconds(action):
     """Returns the API server's CPU time for one run of `action`."""
     def used():
-        threads = [file for place in processes("^martlet-api") for file in place.glob("task/*/schedstat")]
+        threads = pathlib.Path("/proc", run("pgrep -x martlet-api").strip()).glob("task/*/schedstat")
         return sum(int(file.read_text().split()[0]) for file in threads)
 
     for _ in range(REQUESTS // 10):
@@ -88,7 +71,6 @@ def serve_webhook():
 
 
 def measure():
-    rows = {"idle node, anonymous MiB": idle_mebibytes()}
     context = ssl.create_default_context(cafile="data/pki/ca.crt")
     context.load_cert_chain("data/pki/admin.crt", "data/pki/admin.key")
 
@@ -104,11 +86,11 @@ def measure():
         body = response.read()
         assert response.status < 300, body
 
-    rows["new connection with a client certificate, µs"] = microseconds(lambda: ask(connect(), "GET", "/version"))
+    report("new connection with a client certificate", "CPU (µs)", microseconds(lambda: ask(connect(), "GET", "/version")))
     kept, (port, bundle) = connect(), serve_webhook()
 
     def create():
-        ask(kept, "POST", CONFIG_MAPS, {"metadata": {"name": "trial"}})
+        ask(kept, "POST", CONFIG_MAPS, {"metadata": {"name": "bench"}})
 
     for path, title in [("keep", "a webhook"), ("close", "a webhook on a new connection")]:
         rule = {"operations": ["CREATE"], "apiGroups": [""], "apiVersions": ["v1"], "resources": ["configmaps"]}
@@ -116,43 +98,9 @@ def measure():
                 "clientConfig": {"url": f"https://{ADDRESS}:{port}/{path}", "caBundle": bundle}}
         ask(kept, "POST", WEBHOOKS, {"metadata": {"name": path}, "webhooks": [hook]})
         calls = Webhook.calls
-        rows[f"create with {title}, µs"] = microseconds(create)
+        report(f"create with {title}", "CPU (µs)", microseconds(create))
         assert Webhook.calls - calls >= REQUESTS, "the webhook was not called"
         ask(kept, "DELETE", f"{WEBHOOKS}/{path}")
-    return rows
 
 
-def try_program(martlet):
-    """Prints the rows of one program as JSON. This process is the first of its namespaces."""
-    run(f"ip link set lo up && ip link add eth0 up type bridge && ip address add {ADDRESS}/24 dev eth0 && "
-        "ip route add default via 192.0.2.2")
-    with tempfile.TemporaryDirectory() as folder:
-        os.chmod(folder, 0o755)
-        os.chdir(folder)
-        places = f"--data-dir {folder}/data --state-dir {folder}/state --kubeconfig {folder}/kubeconfig"
-        run(f"{martlet} up --detach {places}")
-        try:
-            print(json.dumps(measure()))
-        finally:
-            run(f"{martlet} reset --force {places}")
-
-
-def compare(programs):
-    unshare = ["unshare", "--mount", "--net", "--pid", "--fork", "--mount-proc", "--kill-child"]
-    rounds = [
-        [json.loads(subprocess.check_output(unshare + [sys.executable, __file__, program])) for program in programs]
-        for _ in range(ROUNDS)
-    ]
-    print("medians and ranges for", ", ".join(programs))
-    for title in rounds[0][0]:
-        columns = [[rows[title] for rows in results] for results in zip(*rounds)]
-        cells = [f"{statistics.median(values):8.1f} ({min(values):.0f} to {max(values):.0f})" for values in columns]
-        print(f"{title:48}", *cells)
-
-
-if __name__ == "__main__":
-    os.environ["PATH"] += ":/usr/sbin:/sbin"
-    if os.getpid() == 1:
-        try_program(sys.argv[1])
-    else:
-        compare([os.path.realpath(program) for program in sys.argv[1:]])
+measure()

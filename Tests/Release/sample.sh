@@ -2,8 +2,8 @@
 # A part of `make check NAME=swiftpm`: runs the sample and the dashboard with a build's programs, in namespaces of this
 # machine. It needs none of the tests' tools.
 # Usage: sample.sh MARTLET, as root.
-# shellcheck source=../Benchmarks/isolated-node.sh
-. "$(dirname "$0")/../Benchmarks/isolated-node.sh"
+# shellcheck source=isolated-node.sh
+. "$(dirname "$0")/isolated-node.sh"
 web=$(dirname "$0")/../../Sources/Components/Dashboard/Web
 
 # This fails unless all replicas answer.

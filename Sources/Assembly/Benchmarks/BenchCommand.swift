@@ -1,16 +1,16 @@
 package import ArgumentParser
 
-/// `martlet-bench`: measures on this machine what a build of `martlet` costs and how fast it is. Without a subcommand
-/// it measures a whole cluster.
+/// `martlet-bench`: measures on this machine what a build of `martlet` costs and how fast it is.
 package struct BenchCommand: AsyncParsableCommand {
     package static let configuration = CommandConfiguration(
         commandName: "martlet-bench",
         abstract: "Measure what a build of martlet costs and how fast it is.",
         subcommands: [
-            ClusterBenchCommand.self, StoreBenchCommand.self, APIBenchCommand.self, NodeBenchCommand.self,
+            FootprintBenchCommand.self, StoreBenchCommand.self, APIBenchCommand.self, NodeBenchCommand.self,
             SoakBenchCommand.self, PauseBenchCommand.self, SchedulerBenchCommand.self, ScaleBenchCommand.self,
+            ScriptBenchCommand.self,
         ],
-        defaultSubcommand: ClusterBenchCommand.self
+        defaultSubcommand: ScriptBenchCommand.self
     )
 
     @OptionGroup var program: MeasuredProgram

@@ -7,9 +7,12 @@ internal import Synchronization
 struct MeasuredProgram: ParsableArguments {
     private static let chosen = Mutex<String?>(nil)
 
+    /// The path of `martlet-bench` itself.
+    static var ownPath: String { Files.linkTarget("/proc/self/exe") ?? "" }
+
     /// The path of the program.
     static var path: String {
-        Self.chosen.withLock { $0 } ?? Files.parent(Files.linkTarget("/proc/self/exe") ?? "") + "/martlet"
+        Self.chosen.withLock { $0 } ?? Files.parent(Self.ownPath) + "/martlet"
     }
 
     @Option(help: "The martlet to measure, with its shim next to it; by default the one beside this program.")

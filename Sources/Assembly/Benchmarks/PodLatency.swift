@@ -10,14 +10,11 @@ struct PodLatency {
     var graceSeconds: Int64 = 0
 
     /// Measures pods one at a time; each is deleted before the next is created.
-    ///
-    /// - Parameter whileRunning: called with each running pod.
-    func measure(count: Int, whileRunning: (CoreV1.Pod) async throws -> Void) async throws -> Samples {
+    func measure(count: Int) async throws -> Samples {
         var samples = Samples()
         for index in 0..<count {
             let (pod, duration) = try await self.start("bench-\(index)")
             samples.append(duration)
-            try await whileRunning(pod)
             try await self.remove(pod)
         }
         return samples

@@ -1,14 +1,14 @@
 internal import ArgumentParser
-internal import Supervision
 
 /// `martlet-bench api`: measures an API server's speed and resource usage.
 struct APIBenchCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "api",
-        abstract: "Measure this API server in turn with kube-apiserver and etcd, an earlier build, or any other server."
+        abstract: "Measure this API server beside kube-apiserver and etcd, an earlier build, or any other server."
     )
 
     @OptionGroup var comparison: ComparisonOptions
+    @OptionGroup var kubernetes: KubernetesOptions
     @OptionGroup var sizes: APISizes
     @Option(help: "Kubeconfig of a further server; the namespaces `bench…` and two CRDs are left behind.")
     var kubeconfig: String?
@@ -17,12 +17,10 @@ struct APIBenchCommand: AsyncParsableCommand {
 
     func run() async throws {
         let rows = try self.comparison.choose(from: APIRow.all(self.sizes), name: \.name)
-        try await ComponentRun.untilDone {
-            let keeper = try Scorekeeper(path: self.comparison.results)
-            try await self.withServers(Contender.allCases[...]) { targets in
-                try await self.measure(rows, on: targets, keeper: keeper)
+        try await self.comparison.record { recorder in
+            try await self.withServers([.kubernetes, .other, .former, .martlet]) { targets in
+                try await self.measure(rows, on: targets, recorder: recorder)
             }
-            try keeper.finish()
         }
     }
 
@@ -40,26 +38,25 @@ struct APIBenchCommand: AsyncParsableCommand {
         }
         switch contender {
         case .kubernetes:
-            guard let programs = self.comparison.kubernetesPrograms else { return try await proceed(nil, nil) }
+            guard let programs = self.kubernetes.programs else { return try await proceed(nil, nil) }
             try await KubernetesServers.with(programs: programs) { try await proceed($0.kubeconfig, $0.meter) }
         case .other: try await proceed(self.kubeconfig, self.pid.map { ProcessMeter(pid: $0) })
-        case .former, .martlet:
-            let program = contender == .former ? self.comparison.former : MeasuredProgram.path
-            guard let program else { return try await proceed(nil, nil) }
+        default:
+            guard let program = self.comparison.program(of: contender) else { return try await proceed(nil, nil) }
             let port = self.port + (contender == .former ? 1 : 0)
-            try await APIBenchServer.with(program: program, port: port, logger: BenchCluster.logger) {
+            try await APIBenchServer.with(program: program, port: port) {
                 try await proceed($0.kubeconfig, .node(supervisor: $0.pid))
             }
         }
     }
 
-    private func measure(_ rows: [APIRow], on targets: [APITarget], keeper: Scorekeeper) async throws {
+    private func measure(_ rows: [APIRow], on targets: [APITarget], recorder: ResultRecorder) async throws {
         let loads = targets.map { APILoad(target: $0, sizes: self.sizes) }
         for load in loads { try await load.prepare() }
         for row in rows {
-            for (round, load) in self.comparison.turns(of: loads) {
-                guard let contender = Contender(rawValue: load.target.name) else { continue }
-                try await keeper.measure(row.title, of: contender) { try await load.inRound(round).run(row) }
+            for (round, load) in self.comparison.schedule(of: loads) {
+                let contender = Contender(rawValue: load.target.name)
+                try await recorder.measure(row.title, of: contender) { try await load.inRound(round).run(row) }
             }
         }
     }

@@ -39,7 +39,6 @@ final class APIBenchServer {
         program: String = MeasuredProgram.path,
         port: Int,
         store: Storage = .builtIn,
-        logger: Logger,
         _ body: (APIBenchServer) async throws -> Value
     ) async throws -> Value {
         let server = try APIBenchServer(program: program, port: port)
@@ -47,7 +46,7 @@ final class APIBenchServer {
             for process in server.processes.reversed() { process.stop() }
             try? Files.removeTree(server.directory)
         }
-        try await server.start(port: port, store: store, logger: logger)
+        try await server.start(port: port, store: store)
         return try await body(server)
     }
 
@@ -84,23 +83,18 @@ final class APIBenchServer {
             let etcd = ServerProcess("etcd", program: "/usr/bin/etcd", large + urls)
             self.processes.append(etcd)
             try etcd.start()
-            let target = try StoreTarget(
-                name: etcd.name,
-                endpoints: [.tcp(host: "127.0.0.1", port: port + count)],
-                pids: [],
-                tls: nil,
-                logger: BenchCluster.logger
-            )
+            let target = try StoreTarget(endpoints: [.tcp(host: "127.0.0.1", port: port + count)], pids: [])
             try await StoreCluster(processes: [etcd], target: target).waitUntilReady()
             await target.shutdown()
             return Array(repeating: ["--etcd-servers", url], count: count)
         }
     }
 
-    private func start(port: Int, store: Storage, logger: Logger) async throws {
+    private func start(port: Int, store: Storage) async throws {
         guard let pods = CIDR("10.244.0.0/16"), let services = CIDR("10.96.0.0/12") else {
             throw BenchError(message: "the default CIDRs are invalid")
         }
+        let logger = BenchCluster.logger
         var options = ClusterOptions(
             nodeName: "bench",
             nodeAddress: "127.0.0.1",

@@ -5,7 +5,6 @@ internal import Linux
 
 /// etcd and the programs of Kubernetes as child processes, with default settings wherever those work.
 final class KubernetesServers {
-    static let controlPlane = ["etcd", "kube-apiserver", "kube-scheduler", "kube-controller-manager"]
     private static let storeURL = "http://127.0.0.1:23890"
     private static let peerURL = "http://127.0.0.1:23891"
     private static let port = "23892"
@@ -26,7 +25,7 @@ final class KubernetesServers {
     var meter: ProcessMeter { ProcessMeter(pid: self.processes[0].pid, forks: [self.processes[1].pid]) }
 
     /// Finds a program in a directory, or else on the PATH.
-    static func path(of name: String, in programs: String?) throws(BenchError) -> String {
+    private static func path(of name: String, in programs: String?) throws(BenchError) -> String {
         let directories = "\(programs ?? ""):\(CurrentProcess.environment("PATH") ?? "")".split(separator: ":")
         guard let path = directories.map({ "\($0)/\(name)" }).first(where: Files.exists) else {
             throw BenchError(message: "\(name) was not found: name its directory with --kubernetes-programs")
@@ -52,7 +51,7 @@ final class KubernetesServers {
 
     /// Starts the scheduler and the controller manager.
     func startControllers() throws {
-        for name in Self.controlPlane.suffix(2) {
+        for name in ["kube-scheduler", "kube-controller-manager"] {
             try self.run(name, ["--kubeconfig", self.kubeconfig, "--secure-port", "0"])
         }
     }

@@ -1,6 +1,6 @@
 /// One quantity that was measured in one round.
 struct Reading: Sendable {
-    /// The only measure of which more is better.
+    /// The measure of operations in a second.
     static let rate = "rate (1/s)"
     /// The measure of a round that ended with an error.
     static let failed = "failed"
@@ -14,12 +14,22 @@ struct Reading: Sendable {
     /// False if this only says why nothing was measured.
     var isNumber: Bool { ![Self.failed, Self.unsupported].contains(self.measure) }
 
+    /// True for a measure of which more is better, which is one whose unit ends in "/s".
+    static func isRate(_ measure: String) -> Bool { measure.hasSuffix("/s)") }
+
     static func time(_ name: String, _ duration: Duration) -> Reading {
         Reading(measure: name + " (ms)", value: duration.seconds * 1_000)
     }
 
     static func memory(_ name: String, bytes: Int) -> Reading {
         Reading(measure: name + " (MiB)", value: Double(bytes) / 1_048_576)
+    }
+
+    static func memory(_ resident: (totalBytes: Int, anonymousBytes: Int)) -> [Reading] {
+        [
+            .memory("resident memory", bytes: resident.totalBytes),
+            .memory("anonymous memory", bytes: resident.anonymousBytes),
+        ]
     }
 
     static func percentiles(_ samples: Samples, prefix: String = "") -> [Reading] {

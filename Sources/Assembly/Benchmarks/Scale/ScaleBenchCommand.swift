@@ -40,14 +40,13 @@ struct ScaleBenchCommand: AsyncParsableCommand {
     }
 
     func run() async throws {
-        var logger = Logger(label: "bench")
-        logger.logLevel = .error
+        let logger = BenchCluster.logger
         DescriptorLimit.raise()
         guard DescriptorLimit.current > self.nodes * 3 else {
             throw BenchError(message: "the nodes need over \(self.nodes * 3) file descriptors: raise `ulimit -Hn`")
         }
         let store: APIBenchServer.Storage = self.apiServers.map { .etcd(apiServers: $0) } ?? .large
-        try await APIBenchServer.with(port: self.port, store: store, logger: logger) { server in
+        try await APIBenchServer.with(port: self.port, store: store) { server in
             let first = try ClientConfiguration(
                 Kubeconfig.connection(at: server.kubeconfig),
                 userAgent: "martlet-bench"

@@ -53,7 +53,7 @@ struct ScaleLoad: Sendable {
         }
     }
 
-    /// Runs `body` at fixed times until it throws. It leaves out the turns that it has missed.
+    /// Runs `body` at fixed times until it throws. It leaves out the times that it has missed.
     static func every(_ period: Duration, _ body: () async throws -> Void) async throws {
         // Nodes must not fall into step.
         var next = ContinuousClock.now + period * Double.random(in: 0..<1)

@@ -2,7 +2,6 @@ internal import Documents
 internal import Identity
 internal import KubernetesAPI
 internal import KubernetesClient
-internal import Logging
 internal import Supervision
 
 /// Nodes that exist only in an API server, in ten zones, and a namespace for pods on them.
@@ -21,12 +20,12 @@ struct HollowCluster: Sendable {
     static func with<Value>(
         nodes: Int,
         kubeconfig: String,
-        logger: Logger,
         _ body: (HollowCluster) async throws -> Value
     ) async throws -> Value {
         let configuration = try ClientConfiguration(Kubeconfig.connection(at: kubeconfig), userAgent: "martlet-bench")
-        let cluster = HollowCluster(client: try KubernetesClient(configuration, logger: logger), nodeCount: nodes)
-        return try await cluster.client.shutdown {
+        let client = try KubernetesClient(configuration, logger: BenchCluster.logger)
+        let cluster = HollowCluster(client: client, nodeCount: nodes)
+        return try await client.shutdown {
             try await cluster.prepare()
             return try await body(cluster)
         }

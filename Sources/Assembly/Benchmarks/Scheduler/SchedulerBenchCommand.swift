@@ -2,8 +2,6 @@ internal import ArgumentParser
 internal import Glibc
 internal import KubernetesAPI
 internal import KubernetesClient
-internal import Logging
-internal import Reporting
 
 /// `martlet-bench scheduler`: how many pods a scheduler binds in a second, and what that costs it.
 struct SchedulerBenchCommand: AsyncParsableCommand {
@@ -17,23 +15,14 @@ struct SchedulerBenchCommand: AsyncParsableCommand {
             """
     )
 
+    @OptionGroup var comparison: ComparisonOptions
     @Option(help: "Kubeconfig of the other scheduler's API server.") var kubeconfig: String?
     @Option(help: "PID of the other scheduler.") var pid: Int32?
-    @Option(help: "The rows to measure, by name: basic,spreading,…; all by default.") var rows = ""
     @Option(help: "Number of hollow nodes.") var nodes = 5000
     @Option(help: "Number of pods in a row, as far as the nodes hold them.") var pods = 3000
     @Option(help: "Listen port of this scheduler's API server, on 127.0.0.1.") var port = 26_443
 
     private static let rowSecondsMax = 600
-
-    private struct Result {
-        var podsPerSecond: Double
-        var processorTimePerPod: Duration
-
-        var cells: [String] {
-            ["\(self.podsPerSecond, decimals: 0)", "\(self.processorTimePerPod.seconds * 1000, decimals: 3)"]
-        }
-    }
 
     func validate() throws {
         guard self.nodes >= 10, self.pods > 0 else { throw ValidationError("it takes 10 nodes and a pod at least") }
@@ -43,50 +32,39 @@ struct SchedulerBenchCommand: AsyncParsableCommand {
     }
 
     func run() async throws {
-        let named = try self.rows.split(separator: ",").map { name in
-            guard let load = SchedulerLoad(rawValue: String(name)) else {
-                throw ValidationError("no such row: \(name)")
+        let loads = try self.comparison.choose(from: SchedulerLoad.allCases, name: \.rawValue)
+        let contenders = (self.pid == nil ? [] : [.other]) + self.comparison.builds
+        try await self.comparison.record { recorder in
+            for (_, contender) in self.comparison.schedule(of: contenders, defaultRounds: 1) {
+                try await self.withScheduler(of: contender) { cluster, scheduler in
+                    for load in loads {
+                        try await recorder.record("\(load.rawValue), \(self.nodes) nodes", of: contender) {
+                            try await self.measure(load, on: cluster, scheduler: scheduler)
+                        }
+                        try await cluster.deletePods()
+                    }
+                }
             }
-            return load
-        }
-        let loads = named.isEmpty ? SchedulerLoad.allCases : named
-        var logger = Logger(label: "bench")
-        logger.logLevel = .error
-        let own = try await APIBenchServer.with(port: self.port, logger: logger) { server in
-            let pid = try server.startScheduler()
-            return try await self.measure(loads, kubeconfig: server.kubeconfig, scheduler: pid, logger: logger)
-        }
-        var table =
-            [["\(self.nodes) nodes", "pods/s", "CPU ms/pod"]] + zip(loads, own).map { [$0.rawValue] + $1.cells }
-        if let kubeconfig, let pid {
-            table[0] += ["other: pods/s", "CPU ms/pod", "our rate", "our CPU"]
-            let others = try await self.measure(loads, kubeconfig: kubeconfig, scheduler: pid, logger: logger)
-            for (row, (own, other)) in zip(own, others).enumerated() {
-                let cost = own.processorTimePerPod.seconds / other.processorTimePerPod.seconds
-                let ratios = ["× \(own.podsPerSecond / other.podsPerSecond, decimals: 1)", "× \(cost, decimals: 2)"]
-                table[row + 1] += other.cells + ratios
-            }
-        }
-        for line in TextColumns(rows: table).lines { Console().line(line) }
-    }
-
-    private func measure(
-        _ loads: [SchedulerLoad],
-        kubeconfig: String,
-        scheduler: Int32,
-        logger: Logger
-    ) async throws -> [Result] {
-        try await HollowCluster.with(nodes: self.nodes, kubeconfig: kubeconfig, logger: logger) { cluster in
-            var results: [Result] = []
-            for load in loads {
-                results.append(try await self.measure(load, on: cluster, scheduler: scheduler))
-                try await cluster.deletePods()
-            }
-            return results
         }
     }
 
-    private func measure(_ load: SchedulerLoad, on cluster: HollowCluster, scheduler: Int32) async throws -> Result {
+    /// Runs `body` with a contender's hollow nodes, and the PID of its scheduler.
+    private func withScheduler(of contender: Contender, _ body: (HollowCluster, Int32) async throws -> Void)
+        async throws
+    {
+        if let program = self.comparison.program(of: contender) {
+            try await APIBenchServer.with(program: program, port: self.port) { server in
+                let pid = try server.startScheduler()
+                try await HollowCluster.with(nodes: self.nodes, kubeconfig: server.kubeconfig) {
+                    try await body($0, pid)
+                }
+            }
+        } else if let kubeconfig, let pid {
+            try await HollowCluster.with(nodes: self.nodes, kubeconfig: kubeconfig) { try await body($0, pid) }
+        }
+    }
+
+    private func measure(_ load: SchedulerLoad, on cluster: HollowCluster, scheduler: Int32) async throws -> [Reading] {
         let count = load.podCount(asked: self.pods, nodes: self.nodes)
         let meter = ProcessMeter(pid: scheduler)
         try await load.prepare(cluster, podCount: count)
@@ -116,10 +94,10 @@ struct SchedulerBenchCommand: AsyncParsableCommand {
         let time = ContinuousClock.now - start
         // Events that are written late count, too.
         try await meter.waitUntilIdle()
-        return Result(
-            podsPerSecond: Double(count) / time.seconds,
-            processorTimePerPod: (meter.processorTime() - before) / count
-        )
+        return [
+            Reading(measure: Reading.rate, value: Double(count) / time.seconds),
+            .time("CPU", (meter.processorTime() - before) / count),
+        ]
     }
 }
 

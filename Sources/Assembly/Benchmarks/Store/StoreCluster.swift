@@ -3,7 +3,7 @@ struct StoreCluster {
     let processes: [ServerProcess]
     let target: StoreTarget
     /// The means to restore the first server; nil if the benchmark does not do that.
-    var restoration: RestoreTrial.Tool?
+    var restoration: RestoreBench.Tool?
 
     /// Waits until all of them serve.
     func waitUntilReady() async throws {
@@ -20,9 +20,6 @@ struct StoreCluster {
         try await self.processes[place].wait(until: deadline) { await self.target.answers(at: place) }
         return .now
     }
-
-    /// Resource usage meters for the running processes.
-    var meters: [ProcessMeter] { self.processes.map { ProcessMeter(pid: $0.pid) } }
 
     func stop() async {
         await self.target.shutdown()

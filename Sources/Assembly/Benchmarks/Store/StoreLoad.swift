@@ -41,7 +41,7 @@ struct StoreLoad: Sendable {
         }
     }
 
-    func run(_ row: StoreRow) async throws -> StoreResult {
+    func run(_ row: StoreRow) async throws -> [Reading] {
         switch row.kind {
         case .watch: return try await WatchLoad(load: self).run(row)
         case .keepAlive:
@@ -92,7 +92,7 @@ struct StoreLoad: Sendable {
         }
     }
 
-    private func repeatCall(_ row: StoreRow, path: String, requests: [[UInt8]]) async throws -> StoreResult {
+    private func repeatCall(_ row: StoreRow, path: String, requests: [[UInt8]]) async throws -> [Reading] {
         try await self.measure(row) { number in
             let client = self.target.client(number, spread: row.setup == .members)
             return { step in
@@ -103,7 +103,7 @@ struct StoreLoad: Sendable {
         }
     }
 
-    private func mixed(_ row: StoreRow) async throws -> StoreResult {
+    private func mixed(_ row: StoreRow) async throws -> [Reading] {
         let puts = self.puts(row)
         let gets = self.gets(isSerializable: false)
         let put = Etcd.KVService.put.path
@@ -154,7 +154,7 @@ struct StoreLoad: Sendable {
     // MARK: Measurement
 
     /// Runs the clients' steps until time or operations are used up.
-    func measure(_ row: StoreRow, _ makeStep: @Sendable (Int) async throws -> Step) async throws -> StoreResult {
+    func measure(_ row: StoreRow, _ makeStep: @Sendable (Int) async throws -> Step) async throws -> [Reading] {
         var steps: [Step] = []
         for client in 0..<row.clients { steps.append(try await makeStep(client)) }
         let clock = ContinuousClock()
@@ -163,27 +163,17 @@ struct StoreLoad: Sendable {
         let start = clock.now
         let end = start + self.duration
         let values = try await Samples.durations(of: steps) { done, now in now < end && done < share }
-        return self.result(row, operations: values.count, latencies: values, since: start, usedBefore: usedBefore)
+        return self.readings(values, since: start, usedBefore: usedBefore)
     }
 
-    func result(
-        _ row: StoreRow,
-        operations: Int,
-        latencies: [Duration],
-        since start: ContinuousClock.Instant,
-        usedBefore: Duration
-    ) -> StoreResult {
-        let elapsed = ContinuousClock.now - start
-        let meters = self.target.meters
-        let resident = meters.map { $0.resident() }
-        return StoreResult(
-            row: row,
-            operations: operations,
-            elapsed: elapsed,
-            latency: Samples(latencies),
-            processor: meters.isEmpty ? nil : self.target.processorTime() - usedBefore,
-            residentBytes: resident.reduce(0) { $0 + $1.totalBytes },
-            anonymousBytes: resident.reduce(0) { $0 + $1.anonymousBytes }
-        )
+    /// Returns the readings of the operations that have taken these times, with the server's CPU time for each.
+    func readings(_ latencies: [Duration], since start: ContinuousClock.Instant, usedBefore: Duration) -> [Reading] {
+        let rate = Double(latencies.count) / (.now - start).seconds
+        let samples = Samples(latencies)
+        var readings = [Reading(measure: Reading.rate, value: rate)] + Reading.percentiles(samples)
+        readings.append(.time("p99.9", samples.percentile(0.999)))
+        guard !self.target.meters.isEmpty else { return readings }
+        readings.append(.time("CPU", (self.target.processorTime() - usedBefore) / max(latencies.count, 1)))
+        return readings + self.target.memory()
     }
 }

@@ -60,9 +60,4 @@ struct StoreRow: Hashable, Sendable {
         case .put, .guardedPut, .watch, .keepAlive: false
         }
     }
-
-    /// True if the other row runs the same workload on another setup.
-    func isCounterpart(of other: StoreRow) -> Bool {
-        (self.kind, self.clients, self.valueBytes) == (other.kind, other.clients, other.valueBytes)
-    }
 }

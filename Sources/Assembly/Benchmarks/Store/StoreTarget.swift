@@ -1,10 +1,8 @@
-internal import Logging
 internal import RPC
 internal import Transport
 
 /// A server of etcd's API to be measured: connections to it, and its processes if they are known.
 struct StoreTarget: Sendable {
-    var name: String
     let clients: [GRPCClient]
     let meters: [ProcessMeter]
     private let endpointCount: Int
@@ -13,19 +11,12 @@ struct StoreTarget: Sendable {
     /// Connections per endpoint: few, because the load generator shares the CPUs with the server.
     private static let connectionsPerEndpoint = 2
 
-    init(
-        name: String,
-        endpoints: [HTTPEndpoint],
-        pids: [Int32],
-        tls: TLSClientConfiguration? = nil,
-        logger: Logger
-    ) throws {
+    init(endpoints: [HTTPEndpoint], pids: [Int32], tls: TLSClientConfiguration? = nil) throws {
         precondition(!endpoints.isEmpty, "a benchmark has at least one endpoint")
-        self.name = name
         self.endpointCount = endpoints.count
         // The endpoints alternate, so that consecutive clients use different ones.
         let each = (0..<Self.connectionsPerEndpoint).flatMap { _ in endpoints }
-        self.transports = try each.map { try HTTPClient(endpoint: $0, tls: tls, logger: logger) }
+        self.transports = try each.map { try HTTPClient(endpoint: $0, tls: tls, logger: BenchCluster.logger) }
         self.clients = self.transports.map { GRPCClient(http: $0, messageBytesMax: 1 << 30) }
         self.meters = pids.map { ProcessMeter(pid: $0) }
     }
@@ -42,6 +33,12 @@ struct StoreTarget: Sendable {
     /// The time that all processes have used so far.
     func processorTime() -> Duration {
         self.meters.reduce(.zero) { $0 + $1.processorTime() }
+    }
+
+    /// The memory of all processes.
+    func memory() -> [Reading] {
+        let each = self.meters.map { $0.resident() }
+        return Reading.memory((each.reduce(0) { $0 + $1.totalBytes }, each.reduce(0) { $0 + $1.anonymousBytes }))
     }
 
     func shutdown() async {

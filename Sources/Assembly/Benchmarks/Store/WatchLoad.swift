@@ -5,7 +5,7 @@ internal import RPC
 struct WatchLoad: Sendable {
     var load: StoreLoad
 
-    func run(_ row: StoreRow) async throws -> StoreResult {
+    func run(_ row: StoreRow) async throws -> [Reading] {
         let key = StoreRequests.key("watch", 0)
         var streams: [(writer: RPCWriter<[UInt8]>, reader: RPCReader<[UInt8]>)] = []
         let request = StoreRequests.watch(key).protobuf()
@@ -27,15 +27,9 @@ struct WatchLoad: Sendable {
                 _ = try await writer.call(path: Etcd.KVService.put.path, encoded: put)
             }
         }
-        let result = self.load.result(
-            row,
-            operations: latencies.count,
-            latencies: latencies,
-            since: start,
-            usedBefore: usedBefore
-        )
+        let readings = self.load.readings(latencies, since: start, usedBefore: usedBefore)
         for stream in streams { try await stream.writer.finish() }
-        return result
+        return readings
     }
 
     /// Writes once, and returns the time that the event took to reach each watcher.

@@ -1,6 +1,6 @@
 internal import Linux
 
-extension NodeTurn {
+extension NodeRound {
     /// Starts a container runtime, and measures it through its CRI.
     func measureRuntime() async throws {
         let runtime = try await NodeRuntime.start(martlet: self.martlet, image: Self.makeImage())

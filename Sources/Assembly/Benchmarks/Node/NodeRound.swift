@@ -4,19 +4,16 @@ internal import Lifecycle
 internal import Linux
 
 /// One contender's share of one round of the node benchmark. It needs an `IsolatedRun`, which also cleans up after it.
-struct NodeTurn {
+struct NodeRound {
     let options: NodeBenchCommand
     let contender: Contender
     /// The names of the rows to measure.
     let rows: [String]
-    let keeper: Scorekeeper
+    let recorder: ResultRecorder
     private let began = ContinuousClock.now
 
     /// The `martlet` to measure; nil for Kubernetes and containerd.
-    var martlet: String? {
-        self.contender == .martlet
-            ? MeasuredProgram.path : self.contender == .former ? self.options.comparison.former : nil
-    }
+    var martlet: String? { self.options.comparison.program(of: self.contender) }
 
     /// Makes an image whose process sleeps, and returns the path of its OCI layout.
     static func makeImage(_ name: String = NodeRuntime.image, payload: [UInt8] = []) async throws -> String {
@@ -33,28 +30,24 @@ struct NodeTurn {
 
     /// Measures a row if it was asked for.
     func measure(_ row: String, _ size: String, body: @escaping @Sendable () async throws -> [Reading]) async throws {
-        if self.rows.contains(row) { try await self.keeper.measure("\(row), \(size)", of: self.contender, body) }
+        if self.rows.contains(row) { try await self.recorder.measure("\(row), \(size)", of: self.contender, body) }
     }
 
     /// Starts a cluster of one node, and measures pods that are created through its API server.
     func measureNode() async throws {
         guard let martlet else { return try await self.measureKubernetes() }
         let cluster = try BenchCluster(program: martlet, stateDirectory: IsolatedRun.current.stateDirectory)
-        do {
+        try await withCleanup(cluster.remove) {
             _ = try await cluster.start()
             try await cluster.importImage(Self.makeImage())
             try await self.measurePods(cluster.makeClient())
             try await self.measureDay(kubeconfig: cluster.kubeconfig)
-        } catch {
-            try await cluster.remove()
-            throw error
         }
-        try await cluster.remove()
     }
 
     private func measureKubernetes() async throws {
         let runtime = try await NodeRuntime.start(martlet: nil, image: Self.makeImage())
-        try await KubernetesServers.with(programs: self.options.comparison.kubernetesPrograms) { servers in
+        try await KubernetesServers.with(programs: self.options.kubernetes.programs) { servers in
             let run = IsolatedRun.current
             let arguments = [
                 "--kubeconfig", servers.kubeconfig, "--root-dir", run.directory + "/kubelet", "--cgroup-root",

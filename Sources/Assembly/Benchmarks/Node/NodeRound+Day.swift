@@ -1,6 +1,6 @@
 internal import Linux
 
-extension NodeTurn {
+extension NodeRound {
     /// The rows of `Tests/Benchmarks/day.py`, in the order in which they are measured on one cluster.
     static let dayRows = ["idle", "streams", "probes", "requests", "addons", "secrets", "crds", "rest"]
 

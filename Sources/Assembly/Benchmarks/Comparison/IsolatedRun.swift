@@ -1,7 +1,7 @@
 internal import Linux
 
-/// A run of this program in mount, network and PID namespaces of its own, whose end removes all processes, mounts and
-/// links that were made in them.
+/// A run of a program in namespaces of its own, whose end removes all processes, mounts and links that were made in
+/// them.
 struct IsolatedRun {
     /// The address of the only network interface.
     static let address = "192.0.2.1"
@@ -50,14 +50,24 @@ struct IsolatedRun {
 
     /// Runs this program with its present arguments and further ones. Blocks until it ends, and throws if it failed.
     func repeatCommand(adding arguments: [String]) throws {
+        try self.run([MeasuredProgram.ownPath] + CommandLine.arguments.dropFirst() + arguments)
+    }
+
+    /// Runs a script in the same way. It becomes the first process, so that it can tell its own from all others.
+    /// - Parameter variables: further variables of its environment, as `NAME=VALUE`.
+    func run(script path: String, variables: [String]) throws {
+        try self.run(["exec", "env", "RESULTS=\(self.results)"] + variables + [path])
+    }
+
+    private func run(_ command: [String]) throws {
         for directory in try self.cgroupDirectories() { try Files.makeDirectories(directory) }
         let prefix = [
-            "TMPDIR=\(self.directory)", "unshare", "--mount", "--net", "--pid", "--fork", "--mount-proc",
-            "--kill-child", "sh", "-c", Self.script, "sh", Files.linkTarget("/proc/self/exe") ?? "",
+            "TMPDIR=\(self.directory)", "unshare", "--mount", "--net", "--pid", "--uts", "--ipc", "--fork",
+            "--mount-proc", "--kill-child", "sh", "-c", Self.script, "sh",
         ]
         let child = Child(
             path: "/usr/bin/env",
-            arguments: prefix + CommandLine.arguments.dropFirst() + arguments,
+            arguments: prefix + command,
             environment: CurrentProcess.environment,
             standard: (nil, nil, try Descriptor(duplicating: 1))
         )

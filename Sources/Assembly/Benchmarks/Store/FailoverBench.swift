@@ -2,7 +2,7 @@ internal import RPC
 
 /// Kills a cluster's leader while a client writes, and measures the time until a new write succeeds. It then checks
 /// that no acknowledged write was lost.
-struct FailoverTrial {
+struct FailoverBench {
     let cluster: StoreCluster
 
     /// The warm-up time, during which the client writes before the leader is killed.
@@ -11,16 +11,14 @@ struct FailoverTrial {
     private static let probeInterval = Duration.milliseconds(10)
     private static let timeout = Duration.seconds(30)
 
-    func run(rounds: Int) async throws -> TrialResult {
+    func run(rounds: Int) async throws -> [Reading] {
         var durations: [Duration] = []
-        var written = 0
         for round in 0..<rounds {
             let leader = try await self.leader()
             let survivors = self.cluster.processes.indices.filter { $0 != leader }
             let clients = survivors.map { self.cluster.target.client($0, spread: true) }
             let (duration, acknowledged) = try await self.killWhileWriting(leader, clients: clients, round: round)
             durations.append(duration)
-            written += acknowledged
             let found = try await clients[0].call(
                 Etcd.KVService.range,
                 StoreRequests.count(Self.area(round)),
@@ -33,7 +31,7 @@ struct FailoverTrial {
             try self.cluster.processes[leader].start()
             try await self.cluster.waitUntilReady()
         }
-        return TrialResult(durations: durations, note: "none of \(written) acknowledged writes lost")
+        return durations.map { .time("pause in writes", $0) }
     }
 
     private static func area(_ round: Int) -> String { "failover-\(round)" }

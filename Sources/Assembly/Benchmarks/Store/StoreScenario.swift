@@ -1,5 +1,5 @@
 /// A timed failure scenario, which runs only a few times.
-enum StoreTrial: Hashable {
+enum StoreScenario: Hashable {
     /// Kills the leader of three members `rounds` times, and measures the time until writes succeed again.
     case failover(rounds: Int)
     /// Kills and restarts a server that holds `keys` keys, and measures the time until it serves.
@@ -30,13 +30,13 @@ enum StoreTrial: Hashable {
         }
     }
 
-    func run(_ cluster: StoreCluster) async throws -> TrialResult {
+    func run(_ cluster: StoreCluster) async throws -> [Reading] {
         switch self {
-        case .failover(let rounds): try await FailoverTrial(cluster: cluster).run(rounds: rounds)
+        case .failover(let rounds): try await FailoverBench(cluster: cluster).run(rounds: rounds)
         case .restart(let keys, let valueBytes):
-            try await RestartTrial(cluster: cluster, keys: keys, valueBytes: valueBytes).run()
+            try await RestartBench(cluster: cluster, keys: keys, valueBytes: valueBytes).run()
         case .restore(let keys, let valueBytes):
-            try await RestoreTrial(cluster: cluster, keys: keys, valueBytes: valueBytes).run()
+            try await RestoreBench(cluster: cluster, keys: keys, valueBytes: valueBytes).run()
         }
     }
 }

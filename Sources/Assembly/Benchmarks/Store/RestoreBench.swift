@@ -2,7 +2,7 @@ internal import Linux
 internal import RPC
 
 /// Fills a server with keys, replaces its data with a snapshot of them, and measures the time until it serves again.
-struct RestoreTrial {
+struct RestoreBench {
     /// The command `snapshot restore` for one server.
     struct Tool {
         /// The program that has the command.
@@ -16,9 +16,9 @@ struct RestoreTrial {
     let keys: Int
     let valueBytes: Int
 
-    func run() async throws -> TrialResult {
+    func run() async throws -> [Reading] {
         guard let tool = self.cluster.restoration else { throw BenchError(message: "this server cannot be restored") }
-        let data = RestartTrial(cluster: self.cluster, keys: self.keys, valueBytes: self.valueBytes)
+        let data = RestartBench(cluster: self.cluster, keys: self.keys, valueBytes: self.valueBytes)
         try await data.fill()
         let snapshot = tool.dataDirectory + ".db"
         defer { try? Files.remove(snapshot) }
@@ -31,8 +31,10 @@ struct RestoreTrial {
         try self.cluster.processes[0].start()
         let duration = try await self.cluster.waitUntilReady(0) - start
         try await data.checkKeys()
-        let note = "\(bytes >> 20) MiB, `snapshot restore` alone \(restoring.seconds, decimals: 3) s"
-        return TrialResult(durations: [duration], note: note)
+        return [
+            .time("serving again", duration), .time("snapshot restore", restoring),
+            .memory("snapshot", bytes: Int(bytes)),
+        ]
     }
 
     /// Saves a snapshot durably, so that writing it does not slow the restore. Returns its size.

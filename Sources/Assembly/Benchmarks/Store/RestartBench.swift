@@ -1,7 +1,7 @@
 internal import RPC
 
 /// Fills a server with keys, measures its memory, kills it, restarts it, and measures the time until it serves.
-struct RestartTrial {
+struct RestartBench {
     let cluster: StoreCluster
     let keys: Int
     let valueBytes: Int
@@ -12,11 +12,9 @@ struct RestartTrial {
     private static let transactionKeys = 128
     private static let area = "restart"
 
-    func run() async throws -> TrialResult {
+    func run() async throws -> [Reading] {
         try await self.fill()
-        let memory = self.cluster.meters.map { $0.resident() }
-        let anonymousBytes = memory.reduce(0) { $0 + $1.anonymousBytes }
-        let residentBytes = memory.reduce(0) { $0 + $1.totalBytes }
+        let memory = self.cluster.target.memory()
         let process = self.cluster.processes[0]
         _ = process.kill()
         process.waitForEnd()
@@ -24,11 +22,7 @@ struct RestartTrial {
         try process.start()
         let duration = try await self.cluster.waitUntilReady(0) - start
         try await self.checkKeys()
-        return TrialResult(
-            durations: [duration],
-            note: "before that RSS \(residentBytes >> 20) MiB, anonymous \(anonymousBytes >> 20) MiB",
-            anonymousBytes: anonymousBytes
-        )
+        return [.time("serving again", duration)] + memory
     }
 
     /// Throws unless the server has all keys of `fill`.
