@@ -31,15 +31,8 @@ struct RetiredWordsTests {
         "Tests/StoreTests/StoreCluster.swift",
     ]
 
-    /// TEMPORARY: the folders whose names have not been changed yet. Delete this list once they have.
-    private static let exempt = [
-        "Sources/Assembly/CommandLineTool/", "Sources/Assembly/Benchmarks/", "Tests/CommandLineToolTests/",
-    ]
-
     @Test func namesUseTheFieldsWords() {
-        let files = (SourceTree.sources + SourceTree.examples + SourceTree.tests).filter {
-            !Self.exempt.contains(where: $0.path.hasPrefix)
-        }
+        let files = SourceTree.sources + SourceTree.examples + SourceTree.tests
         let found = files.flatMap { file in
             let fileName = file.path.split(separator: "/").last ?? ""
             let text = "\(fileName)\n" + file.lines.joined(separator: "\n")
