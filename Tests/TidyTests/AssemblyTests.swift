@@ -27,7 +27,7 @@ struct AssemblyTests {
         let command = /`martlet (status|check|logs|stop|reset|restore|backup|abandon|up( --detach)?`|volume list)/
         let found = Self.files.filter { $0.target != "MartletCommands" }.flatMap { file in
             file.code.filter { $0.text.contains("`martlet ") }.filter { line in
-                line.text.replacing(/(of |for |: ")`martlet up`/, with: "").contains(command)
+                line.text.replacing(/(of |for )`martlet up`/, with: "").contains(command)
             }.map { "\(file.path):\($0.number)" }
         }
         #expect(found == [], "use `SuggestedCommand`")

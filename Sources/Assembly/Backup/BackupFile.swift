@@ -95,7 +95,7 @@ package struct BackupFile {
             || AgeFile.isEncrypted(path)
     }
 
-    /// The line to print if the backup's encryption protects nothing.
+    /// The warning to print if the backup's encryption protects nothing.
     package var keyWarning: String? { self.key?.warning(about: self.path).map { "\($0)." } }
 
     /// Returns all that would be lost if a node depended on this backup, although its sums are right.

@@ -162,14 +162,16 @@ package struct BackupWriter {
         var names = ""
         for (id, path, name) in items {
             // The driver deletes the record first, so the data were whole if it is there after them.
-            guard let notes = try packer.add("\(path)/\(BackupFile.dataName)", as: "\(name)/\(BackupFile.dataName)"),
+            guard let problems = try packer.add("\(path)/\(BackupFile.dataName)", as: "\(name)/\(BackupFile.dataName)"),
                 try packer.add("\(path)/\(BackupFile.recordName)", as: "\(name)/\(BackupFile.recordName)") != nil
             else {
                 warnings.append("the volume \(id) is not in it, because it has been deleted or moved")
                 continue
             }
             names += "\(name)\n"
-            warnings += TreePacker.Warning.allCases.filter(notes.contains).map { "the volume \(id) \(Self.text($0))" }
+            warnings += TreePacker.Warning.allCases.filter(problems.contains).map {
+                "the volume \(id) \(Self.text($0))"
+            }
         }
         try packer.finish()
         try flush()
@@ -177,8 +179,8 @@ package struct BackupWriter {
         return warnings
     }
 
-    private static func text(_ note: TreePacker.Warning) -> String {
-        switch note {
+    private static func text(_ warning: TreePacker.Warning) -> String {
+        switch warning {
         case .longPaths: "has paths of 4000 bytes or more, which were left out"
         case .hugeFiles: "has files of more than 1 PiB, which were left out"
         case .manyAttributes: "has files with more than 512 KiB of extended attributes, of which some were left out"

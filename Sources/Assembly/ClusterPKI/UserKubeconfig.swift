@@ -6,7 +6,7 @@ internal import KubernetesClient
 internal import Linux
 package import NodeConfiguration
 package import NodeState
-internal import Reporting
+package import Reporting
 internal import Settings
 internal import Supervision
 
@@ -71,18 +71,19 @@ package struct UserKubeconfig: Equatable, Sendable {
         !options.isWorker && options.kubeconfig == NodeSettings.defaults.kubeconfig
     }
 
-    /// Gives the invoking user the context, if it is offered. A failure is only a warning, since the cluster runs all
-    /// the same.
-    /// - Returns: a sentence that tells the user how to reach the cluster.
-    package static func offer(_ options: ClusterOptions) -> String {
-        let fallback = "export KUBECONFIG=\(options.kubeconfig)"
-        guard Self.isOffered(by: options), let file = Self.invoking,
-            !file.isAdministratorFile(of: options)
-        else { return fallback }
+    /// Gives the invoking user the context, if it is offered, and says how to reach the cluster. A failure is only a
+    /// warning, since the cluster runs all the same.
+    /// - Parameter lead: the beginning of that line.
+    package static func offer(_ options: ClusterOptions, lead: String = "", on console: Console) {
+        let fallback = "\(lead)export KUBECONFIG=\(options.kubeconfig)"
+        guard Self.isOffered(by: options), let file = Self.invoking, !file.isAdministratorFile(of: options) else {
+            return console.line(fallback)
+        }
         do {
-            return try file.add(options)
+            console.line(lead + (try file.add(options)))
         } catch {
-            return "\(fallback)\nWarning: the cluster could not be added to \(file.path): \(error)"
+            console.line(fallback)
+            console.warning("the cluster could not be added to \(file.path): \(error)")
         }
     }
 

@@ -159,8 +159,13 @@ package struct MartletCommand: AsyncParsableCommand {
     }
 
     private static func fail(_ error: any Error) -> Never {
-        // The argument parser has its own ways to end, with help or with the usage.
-        guard Self.exitCode(for: error) == .failure, !(error is ExitCode) else { Self.exit(withError: error) }
-        ExitStatus.exit(with: error)
+        if error is ExitStatus { ExitStatus.exit(with: error) }
+        let code = Self.exitCode(for: error)
+        // The argument parser prints the help, and for people the usage after a mistake.
+        let isReported = code == .failure || code == .validationFailure && EventStream.isRequested
+        guard isReported, !(error is ExitCode) else { Self.exit(withError: error) }
+        // It wraps what `validate` throws, and only `message` unwraps that.
+        Console(standardError: true).emit(ConsoleEvent(failure: error, text: Self.message(for: error)))
+        Self.exit(withError: code)
     }
 }

@@ -87,7 +87,7 @@ extension UpCommand {
             try running?.checkStartIsNotForced()
             if let running, try await running.becomesReady(changed: configuration.changed) {
                 console.line(running.summary)
-                if UserKubeconfig.isOffered(by: options) { console.line(UserKubeconfig.offer(options)) }
+                if UserKubeconfig.isOffered(by: options) { UserKubeconfig.offer(options, on: console) }
             } else {
                 if isByOperator { try OperationJournal(dataDirectory: options.dataDirectory).checkIsIdle() }
                 try await BootstrapError.advising { try await Preflight(options: options).checkAndClaim() }

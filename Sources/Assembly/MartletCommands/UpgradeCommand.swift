@@ -162,9 +162,8 @@ struct UpgradeCommand: AsyncParsableCommand {
         @OptionGroup var logging: LoggingFlags
 
         func run() async throws {
-            let options = try self.node.options()
-            defer { try? Files.remove(UpgradeDirectory(ClusterLayout(options)).unfinishedMarker) }
-            try await UpgradeStepRunner(options, digest: self.digest, logger: self.logging.logger())
+            defer { try? Files.remove(UpgradeDirectory(dataDirectory: self.node.dataDir).unfinishedMarker) }
+            try await UpgradeStepRunner(self.node.options(), digest: self.digest, logger: self.logging.logger())
                 .take(
                     self.step,
                     timeout: .seconds(self.timeoutSeconds),

@@ -235,7 +235,7 @@ package struct ClusterUpgrade {
         var state = try await self.poll(until: [.idle, .awaitingConfirmation]) { try await self.ask(target.name) }
         if let requestError, state.activity == .idle {
             state.report.append(ConsoleEvent(.failure, "\(requestError)").line)
-            state.wasInterrupted = nil
+            state.wasInterrupted = false
         }
         return state
     }
@@ -273,13 +273,18 @@ package struct ClusterUpgrade {
     }
 
     private static func failure(_ state: ProgramState) -> BootstrapError {
-        let lead = state.wasInterrupted == true ? "it was interrupted, as by a reboot, after" : "it reports"
+        let lead =
+            switch state.wasInterrupted {
+            case true?: "it was interrupted, as by a reboot, after"
+            case false?: "it reports"
+            case nil: "it has failed or was interrupted, after"
+            }
         return BootstrapError(.process, "\(lead):" + state.report.map { "\n    \($0)" }.joined())
     }
 }
 
 extension BootstrapError {
-    /// Throws unless there is no blocker to an upgrade.
+    /// Throws if anything blocks an upgrade.
     package static func refuseUpgrade(for blockers: [String]) throws {
         guard !blockers.isEmpty else { return }
         let lines = blockers.map { "\n  - \($0)" }.joined()

@@ -197,7 +197,7 @@ package struct NodeUpgrade {
     }
 
     private func start(_ program: String, in unit: ServiceUnit, timeout: Duration) async throws {
-        try ServiceUnit.setProvisional(of: UpgradeDirectory(self.layout).isProvisional(program) ? program : nil)
+        try ServiceUnit.setProvisionalProgram(UpgradeDirectory(self.layout).isProvisional(program) ? program : nil)
         try await unit.manager.reload()
         try await unit.manager.start(ServiceUnit.name, timeout: timeout)
         let running = ProcessLock.holder(path: self.layout.pidFile).map {

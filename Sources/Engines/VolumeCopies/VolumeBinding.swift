@@ -2,7 +2,7 @@ internal import Core
 
 /// The part of a local volume's state that its PersistentVolume holds.
 package struct VolumeBinding: Hashable, Sendable {
-    /// A person's choice of the copy that is to become live on the volume's node (`martlet volume recover`). It names
+    /// A person's choice of the copy that is to become live on the volume's node (`martlet volume revive`). It names
     /// the copy's generation, so that it cannot take effect a second time after a restore.
     package struct Wish: Hashable, Sendable {
         package var place: CopyPlace

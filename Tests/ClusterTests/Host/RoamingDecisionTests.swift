@@ -87,5 +87,8 @@ struct RoamingDecisionTests {
         ] {
             #expect(progress.isStuck(now: self.begin + .seconds(second)) { isBusy } == isStuck)
         }
+        // A program of an earlier version has only lines of text.
+        progress.read(ConsoleEvent(.text, "a line"), now: self.begin + .seconds(200))
+        #expect(!progress.isStuck(now: self.begin + .seconds(319)) { false })
     }
 }

@@ -5,8 +5,8 @@ internal import Reporting
 extension [WebhookCheck] {
     /// The findings about the webhooks that cannot be called. Those with the same problem share one.
     var findings: [Finding] {
-        self.compactMap(\.failure).distinct.flatMap { defect in
-            let failing = self.filter { $0.failure == defect }
+        self.compactMap(\.failure).distinct.flatMap { failure in
+            let failing = self.filter { $0.failure == failure }
             let admission = failing.filter { $0.configuration != nil }
             let conversion = failing.filter { $0.configuration == nil }
             return [admission.admissionFinding, conversion.conversionFinding].compactMap(\.self)

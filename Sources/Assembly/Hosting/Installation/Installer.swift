@@ -67,7 +67,7 @@ package struct Installer {
             let items = try self.items()
             if flags != nil { try await self.checkCanStart(isRunning: former != nil) }
             try await self.console.step(InstalledFiles.program) { try files.install(items) }
-            try ServiceUnit.setProvisional(of: nil)
+            try ServiceUnit.setProvisionalProgram(nil)
             try await Self.reloadServices()
             hasBegunStart = flags != nil
             if let flags { try await self.start(InstalledFiles.program, flags) }

@@ -307,7 +307,7 @@ package struct LocalCluster: Sendable {
             if !ports.isEmpty { console.line("Published on this machine: \(ports.joined(separator: ", "))") }
             for line in record.findings.flatMap(\.lines) { console.line(line) }
         }
-        console.line("Ready after \(console.elapsed): \(UserKubeconfig.offer(self.options))")
+        UserKubeconfig.offer(self.options, lead: "Ready after \(console.elapsed): ", on: console)
     }
 
     /// Stops the pods of all running nodes, with their stop signals and grace periods.

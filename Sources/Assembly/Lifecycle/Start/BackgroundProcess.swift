@@ -82,14 +82,13 @@ package struct BackgroundProcess {
     private func show(_ follower: inout LogFollower, _ channel: inout StartChannel.Reader) -> [ConsoleEvent] {
         // The log is read first and printed last, so that an error comes after the step that has failed with it.
         let entries = follower.newEntries()
-        let events = channel.newEvents()
-        // Another program may be of a version that sends no events. Its log has their lines.
-        let isOwn = self.program == nil
-        if isOwn { events.forEach(self.console.emit) }
-        for entry in entries {
-            let isOfConsole = entry.component == Console.component
-            if !isOfConsole || !isOwn { self.console.line(isOfConsole ? entry.message : entry.text) }
+        var events = channel.newEvents()
+        if self.program != nil {
+            // Another program may be of a version that sends no events. Its log has their lines.
+            events = entries.filter { $0.component == Console.component }.map { ConsoleEvent(.text, $0.message) }
         }
+        events.forEach(self.console.emit)
+        for entry in entries where entry.component != Console.component { self.console.line(entry.text) }
         return events
     }
 

@@ -121,7 +121,7 @@ package struct ForegroundCluster {
             self.console.line(ready + "`kubectl get nodes` on the control plane shows this node")
         } else {
             // This runs in a separate process, because it switches to the invoking user and reads that user's file.
-            try? ForkedProcess.run { [options, console] in console.line(ready + UserKubeconfig.offer(options)) }
+            try? ForkedProcess.run { [options, console] in UserKubeconfig.offer(options, lead: ready, on: console) }
         }
         let directory = self.options.networkDirectory
         if self.options.hasExternalNetwork {

@@ -151,7 +151,7 @@ extension ServiceUnit {
         do {
             try await console.step(Self.name) {
                 // The start of the installed program has deleted any that was on trial.
-                try Self.setProvisional(of: nil)
+                try Self.setProvisionalProgram(nil)
                 try await self.manager.setEnabled(true, Self.name)
                 try await self.manager.start(Self.name, timeout: Self.startTimeout)
                 // The unit only starts local nodes, and leaves those alone that run.

@@ -6,17 +6,19 @@ internal import Supervision
 
 /// The programs that a node has received, and the files through which its processes follow a step. Its calls block.
 ///
-/// Each program has a directory that is named by its digest. Whether a node is on trial follows from the path of the
-/// program that it runs, so that no record can contradict it.
+/// Each program has a directory that is named by its digest. Whether a program is provisional ("on trial" in messages)
+/// follows from its path, so that no record can contradict it.
 package struct UpgradeDirectory: Sendable {
     /// The name in the data directory.
     static let name = "upgrade"
 
     private let path: String
 
-    package init(_ layout: ClusterLayout) {
+    package init(_ layout: ClusterLayout) { self.init(dataDirectory: layout.dataDirectory) }
+
+    package init(dataDirectory: String) {
         // The kernel reports the paths of programs with their links resolved.
-        self.path = "\(Files.realPath(layout.dataDirectory) ?? layout.dataDirectory)/\(Self.name)"
+        self.path = "\(Files.realPath(dataDirectory) ?? dataDirectory)/\(Self.name)"
     }
 
     private var programs: String { "\(self.path)/programs" }
@@ -93,7 +95,7 @@ package struct UpgradeDirectory: Sendable {
         return isReadOnly ? "its program \(path) is on a read-only file system" : nil
     }
 
-    /// Removes the programs that do not run, and the marker of a step that was interrupted. It needs the lock.
+    /// Removes the programs that do not run, and an `unconfirmedMarker` that was left. It needs the lock.
     func removeAll(except running: String) throws {
         try Files.remove(self.unconfirmedMarker)
         for name in try Files.names(inOptional: self.programs) where name != self.digest(ofReceived: running) {

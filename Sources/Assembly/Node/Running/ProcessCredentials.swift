@@ -21,7 +21,7 @@ package struct ProcessCredentials: Equatable, Sendable {
         self.pairs = pairs
     }
 
-    /// The form in which they stand on the `ProcessTable`.
+    /// The form in which they are in the `ProcessTable`.
     package var texts: [String] {
         let pairs = self.pairs.flatMap { [$0.certificatePEM, $0.privateKeyPEM] }
         return [self.version, "\(self.generation)", self.caPEM, self.authorityKeyPEM] + pairs

@@ -37,7 +37,7 @@ package struct ServiceUnit {
     }
 
     /// Makes the unit start another program until the next boot, or its own again for nil. systemd must then reload.
-    package static func setProvisional(of program: String?) throws {
+    package static func setProvisionalProgram(_ program: String?) throws {
         guard let program else { return try Files.remove(Self.provisionalPath) }
         let quoted = program.replacing("\\", with: "\\\\").replacing("\"", with: "\\\"").replacing("%", with: "%%")
         let text = "[Service]\nExecStart=\nExecStart=\"\(quoted)\" up $MARTLET_FLAGS\n"
@@ -54,7 +54,7 @@ package struct ServiceUnit {
     /// Stops and disables the unit, which would make a new cluster at the next boot.
     package func disable(console: Console) async throws {
         try await self.stop()
-        try Self.setProvisional(of: nil)
+        try Self.setProvisionalProgram(nil)
         guard self.isEnabled else { return }
         try await console.step("\(Self.name) disabled") { try await self.manager.setEnabled(false, Self.name) }
     }

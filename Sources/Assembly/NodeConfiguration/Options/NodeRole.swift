@@ -13,7 +13,7 @@ package enum NodeRole: String, CaseIterable, SettingValue {
     /// The command that gives a machine this role.
     package var command: String {
         switch self {
-        case .single: "`martlet up`"
+        case .single: "\(command: .up())"
         case .controlPlane: "`martlet init` or `martlet join --control-plane`"
         case .worker: "`martlet join`"
         }

@@ -39,7 +39,7 @@ package struct APIServerSection: SettingsSection {
     var aggregatorRouting = false
     @Setting(
         "Optional API versions to serve, as in resource.k8s.io/v1beta1=true.",
-        rule: SettingRule(Self.problem(toVersions:))
+        rule: SettingRule(Self.problem(withVersions:))
     )
     package var runtimeConfig: [String] = []
     @Setting("Request timeout; watches and streams are exempt.", rule: .aboveZero)
@@ -89,7 +89,7 @@ package struct APIServerSection: SettingsSection {
         try problems.check()
     }
 
-    private static func problem(toVersions versions: [String]) -> String? {
+    private static func problem(withVersions versions: [String]) -> String? {
         var gates = FeatureGates()
         do {
             try gates.apply(runtimeConfig: versions.joined(separator: ","))

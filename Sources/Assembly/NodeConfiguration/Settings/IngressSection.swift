@@ -36,7 +36,7 @@ package struct IngressSection: NodeBoundSection {
         """,
         // Without it, the nodes that it has shut out could read the keys again.
         traits: .survivesRestore,
-        rule: SettingRule(Self.problem(toSelector:))
+        rule: SettingRule(Self.problem(withSelector:))
     )
     var nodeSelector: String?
     @Setting("The Secret for hosts without a certificate, instead of a self-signed one.")
@@ -79,7 +79,7 @@ package struct IngressSection: NodeBoundSection {
     }
 
     /// Refuses labels that a node may set on itself, because any node could then obtain the TLS keys.
-    private static func problem(toSelector text: String) -> String? {
+    private static func problem(withSelector text: String) -> String? {
         guard text != Self.allNodes else { return nil }
         do {
             return try LabelSelector(text).requirements.map(\.key).first(where: KubeletLabels.isAllowed).map { key in

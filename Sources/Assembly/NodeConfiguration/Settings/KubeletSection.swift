@@ -246,7 +246,7 @@ extension KubeletSection {
         init(json: JSONValue) throws(InvalidSetting) {
             guard json.object != nil else { throw InvalidSetting("is not a map, as in memory.available<100Mi") }
             self.values = try .init(json: json)
-            if let problem = KubeletSection.problem(toSignals: self.values.keys) { throw InvalidSetting(problem) }
+            if let problem = KubeletSection.problem(withSignals: self.values.keys) { throw InvalidSetting(problem) }
         }
 
         var json: JSONValue { self.values.json }
@@ -326,7 +326,7 @@ extension KubeletSection {
         var idsPerPod: Int64 = 65_536
     }
 
-    fileprivate static func problem(toSignals names: some Sequence<String>) -> String? {
+    fileprivate static func problem(withSignals names: some Sequence<String>) -> String? {
         let known = EvictionSignal.allCases.map(\.rawValue)
         return names.filter { !known.contains($0) }.min().map {
             "has the unknown signal \($0): use \(known.joined(separator: ", "))"
@@ -336,7 +336,7 @@ extension KubeletSection {
 
 extension SettingRule {
     fileprivate static func signals<Item>() -> Self where Value == [String: Item] {
-        Self { KubeletSection.problem(toSignals: $0.keys) }
+        Self { KubeletSection.problem(withSignals: $0.keys) }
     }
 }
 

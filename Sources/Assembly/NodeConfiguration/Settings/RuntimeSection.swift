@@ -21,13 +21,13 @@ package struct RuntimeSection: NodeBoundSection {
     @Setting(
         "OCI runtime for the built-in runtime to use; by default crun where it works, and else runc.",
         flag: "oci-runtime",
-        rule: SettingRule(Self.problem(toProgram:))
+        rule: SettingRule(Self.problem(withProgram:))
     )
     var ociRuntime: String?
     @Setting(
         "Further handlers for RuntimeClasses, each with the name or path of its OCI runtime, as in gvisor=runsc.",
         traits: .repeatable,
-        rule: SettingRule(Self.problem(toHandlers:))
+        rule: SettingRule(Self.problem(withHandlers:))
     )
     var handlers: [String: String] = [:]
     @Setting("Path of a containerd shim for the built-in runtime to use instead of its own.", traits: .file)
@@ -54,7 +54,7 @@ package struct RuntimeSection: NodeBoundSection {
         }
     }
 
-    private static func problem(toProgram program: String) -> String? {
+    private static func problem(withProgram program: String) -> String? {
         guard program.hasPrefix("/") || !program.isEmpty && !program.contains("/") else {
             return "must be a program's name or an absolute path"
         }
@@ -63,10 +63,10 @@ package struct RuntimeSection: NodeBoundSection {
         return "is not an OCI runtime like runc: a CRI runtime goes into runtime.endpoint"
     }
 
-    private static func problem(toHandlers handlers: [String: String]) -> String? {
+    private static func problem(withHandlers handlers: [String: String]) -> String? {
         handlers.compactMap { name, program in
             NameRules.dnsLabel(name).first.map { "has a handler that no RuntimeClass can name: \($0)" }
-                ?? Self.problem(toProgram: program).map { "has a program for \(name) that \($0)" }
+                ?? Self.problem(withProgram: program).map { "has a program for \(name) that \($0)" }
         }
         .min()
     }

@@ -12,8 +12,7 @@ package struct ExitStatus: Error, CustomStringConvertible {
     /// Ends the program. Any other error than an `ExitStatus` is printed, as the argument parser prints it.
     package static func exit(with error: any Error) -> Never {
         if let status = error as? ExitStatus { Glibc.exit(status.code) }
-        let isFull = BootstrapError.isForLackOfSpace(error)
-        Console(standardError: true).emit(ConsoleEvent(.failure, "\(error)", about: isFull ? .fullDisk : nil))
+        Console(standardError: true).emit(ConsoleEvent(failure: error, text: "\(error)"))
         Glibc.exit(EXIT_FAILURE)
     }
 }

@@ -26,8 +26,7 @@ extension Finding {
         case volumeMissing, volumeOutdated, volumeWaiting, volumeStray, volumeDeleting
 
         // Checks
-        case podNetwork
-        case checkFailed = "trialFailed"
+        case podNetwork, checkFailed
 
         /// A finding of another version, whose kind this one does not know.
         case other

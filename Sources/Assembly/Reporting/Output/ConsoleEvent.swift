@@ -48,6 +48,11 @@ package struct ConsoleEvent: Equatable, Sendable {
         self.arguments = arguments
     }
 
+    /// Makes the event for the error with which a command ends.
+    package init(failure error: any Error, text: String) {
+        self.init(.failure, text, about: BootstrapError.isForLackOfSpace(error) ? .fullDisk : nil)
+    }
+
     /// The text for a terminal or a log.
     package var line: String {
         switch self.kind {
@@ -97,7 +102,9 @@ extension ConsoleEvent {
             step: self.step,
             arguments: self.arguments
         )
+        let encoder = JSONEncoder()
+        encoder.outputFormatting = .sortedKeys
         // Strings and numbers can always be encoded.
-        return Array((try? JSONEncoder().encode(message)) ?? Data()) + [UInt8(ascii: "\n")]
+        return Array((try? encoder.encode(message)) ?? Data()) + [UInt8(ascii: "\n")]
     }
 }

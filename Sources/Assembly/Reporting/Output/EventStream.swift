@@ -33,7 +33,7 @@ package enum EventStream {
 }
 
 /// The end of a `martlet` command that another one has run.
-package struct CommandOutcome: Sendable {
+package struct MartletOutcome: Sendable {
     /// The exit status.
     package let status: Int32
     /// All that it has said, in order.
@@ -60,9 +60,9 @@ extension Child.Outcome {
 extension Program {
     /// Runs a program that is a `martlet`, or that becomes one, and asks it for events.
     /// - Throws: `SyscallError` if it cannot be started, and `CancellationError`.
-    package func events(of arguments: [String]) async throws -> CommandOutcome {
+    package func events(of arguments: [String]) async throws -> MartletOutcome {
         var program = self
         program.variables.append("\(EventStream.variable)=\(EventStream.version)")
-        return CommandOutcome(try await program.outcome(arguments, outputBytesMax: EventStream.bytesMax))
+        return MartletOutcome(try await program.outcome(arguments, outputBytesMax: EventStream.bytesMax))
     }
 }

@@ -24,11 +24,11 @@ package struct StartProgress {
 
     /// Takes note of an event of the node.
     package mutating func read(_ event: ConsoleEvent, now: Instant) {
-        guard let name = event.step else { return }
-        if event.kind == .stepSlow { self.slowSteps.insert("the step \"\(name)\"") }
-        guard event.kind == .stepDone else { return }
-        self.slowSteps.remove("the step \"\(name)\"")
-        self.lastStep = now
+        let step = event.step.map { "the step \"\($0)\"" }
+        if let step, event.kind == .stepSlow { self.slowSteps.insert(step) }
+        if let step, event.kind == .stepDone { self.slowSteps.remove(step) }
+        // Of a version without events, all that is known is that it has said something.
+        if event.kind == .stepDone || event.kind == .text { self.lastStep = now }
     }
 
     /// True if there is no point in waiting any longer.

@@ -20,7 +20,7 @@ package final class Supervisor: Sendable {
 
     /// - Parameters:
     ///   - startTime: the duration of startup; nil if it lasts until `didStart()` is called.
-    ///   - process: the table on which a node's other processes see the components' health. If it is given, startup
+    ///   - process: the table in which a node's other processes see the components' health. If it is given, startup
     ///     ends at the latest when the whole node has started.
     ///   - record: the file in which `martlet status` sees the components' health.
     package init(

@@ -3,7 +3,7 @@ internal import KubernetesAPI
 internal import KubernetesClient
 
 /// A failure domain: the nodes of one region and zone, by their topology labels. Where many of them are not ready at a
-/// time, the network is the likelier cause than the nodes.
+/// time, the network is a likelier cause than the nodes.
 struct NodeZone {
     /// A zone's disruption state, by its share of NotReady nodes.
     enum State { case normal, partialDisruption, fullDisruption }

@@ -118,7 +118,7 @@ struct SandboxManager: Sendable {
         let running = self.records.sandboxes.all.filter { $0.isReady && !$0.config.linux.cgroupParent.isEmpty }
         guard !running.isEmpty, running.allSatisfy({ ($0.slice != nil) != preference }) else { return preference }
         self.context.logger.notice(
-            "keeping the cgroup driver of the running pods until the next boot or `martlet stop --all`",
+            "keeping the cgroup driver of the running pods until the next boot, or until all of them are stopped",
             metadata: ["driver": preference ? "cgroupfs" : "systemd"]
         )
         return !preference
