@@ -344,23 +344,23 @@ let package = Package(
             .assembly,
             "Supervision",
             [
-                "CCrash", "Core", "Documents", "KubernetesAPI", "Linux", "Blocking", "Signals", "Logs", "Systemd",
-                "Identity", "Transport", "KubernetesClient", "DelegatedAccess", "Reporting", logging,
+                "CCrash", "Core", "Documents", "KubernetesAPI", "Linux", "Blocking", "StateFiles", "Signals", "Logs",
+                "Systemd", "Identity", "Transport", "KubernetesClient", "DelegatedAccess", "Reporting", logging,
             ]
         ),
         library(
             .assembly,
             "DesiredObjects",
             [
-                "Core", "Documents", "Wire", "KubernetesAPI", "Linux", "Logs", "Identity", "KubernetesClient",
-                "Kubelet", "Runtime", "Reporting", "Supervision", logging,
+                "Core", "Documents", "Wire", "KubernetesAPI", "Linux", "Blocking", "StateFiles", "Logs", "Identity",
+                "KubernetesClient", "Kubelet", "Reporting", "Supervision", logging,
             ]
         ),
         library(
             .assembly,
             "NodeState",
             [
-                "Core", "Documents", "Settings", "Linux", "Blocking", "Logs", "Identity", "Runtime", "Reporting",
+                "Core", "Documents", "Settings", "Linux", "Blocking", "StateFiles", "Logs", "Identity", "Reporting",
                 "Supervision", logging,
             ]
         ),
@@ -368,9 +368,9 @@ let package = Package(
             .assembly,
             "NodeConfiguration",
             [
-                "Core", "Documents", "Settings", "KubernetesAPI", "Linux", "Logs", "Systemd", "Identity", "Transport",
-                "Store", "KubernetesClient", "APIServer", "Scheduler", "Controllers", "Kubelet", "Runtime", "Proxy",
-                "Ingress", "Dashboard", "Reporting", "Supervision", "NodeState", logging,
+                "Core", "Documents", "Settings", "KubernetesAPI", "Linux", "StateFiles", "Logs", "Systemd", "Identity",
+                "Transport", "Store", "KubernetesClient", "APIServer", "Scheduler", "Controllers", "Kubelet", "Runtime",
+                "Proxy", "Ingress", "Dashboard", "Reporting", "Supervision", "NodeState", logging,
             ]
         ),
         library(
@@ -388,35 +388,35 @@ let package = Package(
             .assembly,
             "ClusterPKI",
             [
-                "Core", "Documents", "Settings", "KubernetesAPI", "Linux", "Identity", "Transport", "Store",
-                "KubernetesClient", "APIServer", "Controllers", "Kubelet", "Reporting", "Supervision", "DesiredObjects",
-                "NodeState", "NodeConfiguration", "Node", logging,
+                "Core", "Documents", "Settings", "KubernetesAPI", "Linux", "StateFiles", "Identity", "Transport",
+                "Store", "KubernetesClient", "APIServer", "Controllers", "Kubelet", "Reporting", "Supervision",
+                "DesiredObjects", "NodeState", "NodeConfiguration", "Node", logging,
             ]
         ),
         library(
             .assembly,
             "HighAvailability",
             [
-                "Core", "KubernetesAPI", "Linux", "Blocking", "Logs", "Identity", "Transport", "Store",
-                "KubernetesClient", "APIServer", "Runtime", "Reporting", "Supervision", "NodeState",
-                "NodeConfiguration", "Node", "ClusterPKI", logging,
+                "Core", "KubernetesAPI", "Linux", "Blocking", "StateFiles", "Logs", "Identity", "Transport", "Store",
+                "KubernetesClient", "APIServer", "Reporting", "Supervision", "NodeState", "NodeConfiguration", "Node",
+                "ClusterPKI", logging,
             ]
         ),
         library(
             .assembly,
             "Backup",
             [
-                "Core", "Settings", "Linux", "Blocking", "Logs", "Identity", "Archives", "Store", "APIServer",
-                "LocalVolumes", "Reporting", "Supervision", "NodeState", "NodeConfiguration", "Node", "ClusterPKI",
-                "HighAvailability", crypto, cryptoExtras, logging,
+                "Core", "Settings", "Linux", "Blocking", "StateFiles", "Logs", "Identity", "Archives", "Store",
+                "APIServer", "LocalVolumes", "Reporting", "Supervision", "NodeState", "NodeConfiguration", "Node",
+                "ClusterPKI", "HighAvailability", crypto, cryptoExtras, logging,
             ]
         ),
         library(
             .assembly,
             "NodeProcesses",
             [
-                "CCrash", "Core", "Documents", "Settings", "KubernetesAPI", "Linux", "Logs", "Systemd", "Jail",
-                "Identity", "Transport", "Store", "KubernetesClient", "APIServer", "Scheduler", "Controllers",
+                "CCrash", "Core", "Documents", "Settings", "KubernetesAPI", "Linux", "StateFiles", "Logs", "Systemd",
+                "Jail", "Identity", "Transport", "Store", "KubernetesClient", "APIServer", "Scheduler", "Controllers",
                 "Kubelet", "Dashboard", "Reporting", "Supervision", "DesiredObjects", "NodeState", "NodeConfiguration",
                 "Node", "ClusterPKI", "HighAvailability", "Backup", logging,
             ]
@@ -425,10 +425,10 @@ let package = Package(
             .assembly,
             "Lifecycle",
             [
-                "Core", "Documents", "Settings", "KubernetesAPI", "VolumeCopies", "Linux", "Blocking", "Logs",
-                "Systemd", "Identity", "Transport", "RPC", "Archives", "Store", "KubernetesClient", "NodeTunnel",
-                "APIServer", "Scheduler", "Controllers", "Kubelet", "Runtime", "Proxy", "LocalVolumes", "Reporting",
-                "Supervision", "DesiredObjects", "NodeState", "NodeConfiguration", "Node", "ClusterPKI",
+                "Core", "Documents", "Settings", "KubernetesAPI", "VolumeCopies", "Linux", "Blocking", "StateFiles",
+                "Logs", "Systemd", "Identity", "Transport", "RPC", "Archives", "Store", "KubernetesClient",
+                "NodeTunnel", "APIServer", "Scheduler", "Controllers", "Kubelet", "Runtime", "Proxy", "LocalVolumes",
+                "Reporting", "Supervision", "DesiredObjects", "NodeState", "NodeConfiguration", "Node", "ClusterPKI",
                 "HighAvailability", "Backup", "NodeProcesses", nio, logging,
             ]
         ),
@@ -455,19 +455,20 @@ let package = Package(
             .assembly,
             "Hosting",
             [
-                "CCrash", "Core", "Documents", "Settings", "KubernetesAPI", "Linux", "Systemd", "Identity", "Archives",
-                "Runtime", "Reporting", "Supervision", "NodeState", "NodeConfiguration", "Node", "ClusterPKI",
-                "Lifecycle", "Upgrade", logging,
+                "CCrash", "Core", "Documents", "Settings", "KubernetesAPI", "Linux", "StateFiles", "Systemd",
+                "Identity", "Archives", "Runtime", "Reporting", "Supervision", "NodeState", "NodeConfiguration", "Node",
+                "ClusterPKI", "Lifecycle", "Upgrade", logging,
             ]
         ),
         library(
             .assembly,
             "Diagnostics",
             [
-                "Core", "Documents", "KubernetesAPI", "DNSMessages", "VolumeCopies", "Linux", "Blocking", "Signals",
-                "Identity", "Transport", "RPC", "Archives", "Store", "KubernetesClient", "APIServer", "Controllers",
-                "Runtime", "Proxy", "LocalVolumes", "Reporting", "Supervision", "DesiredObjects", "NodeState",
-                "NodeConfiguration", "Node", "ClusterPKI", "HighAvailability", "Lifecycle", "Hosting", nio, logging,
+                "Core", "Documents", "KubernetesAPI", "DNSMessages", "VolumeCopies", "Linux", "Blocking", "StateFiles",
+                "Signals", "Identity", "Transport", "RPC", "Archives", "Store", "KubernetesClient", "APIServer",
+                "Controllers", "Runtime", "Proxy", "LocalVolumes", "Reporting", "Supervision", "DesiredObjects",
+                "NodeState", "NodeConfiguration", "Node", "ClusterPKI", "HighAvailability", "Lifecycle", "Hosting", nio,
+                logging,
             ]
         ),
         library(
@@ -710,12 +711,12 @@ let package = Package(
         tests(
             "ClusterTests",
             [
-                "Core", "Documents", "Settings", "Wire", "KubernetesAPI", "VolumeCopies", "Linux", "Identity",
-                "Transport", "Archives", "Store", "KubernetesClient", "APIServer", "Controllers", "Kubelet", "Runtime",
-                "LocalVolumes", "Reporting", "Supervision", "DesiredObjects", "NodeState", "NodeConfiguration", "Node",
-                "ClusterPKI", "HighAvailability", "Backup", "NodeProcesses", "Lifecycle", "Migration", "Upgrade",
-                "Hosting", "Diagnostics", "MartletCommands", "Benchmarks", "CommandLineTool", "TestSupport", nio,
-                crypto, arguments, logging,
+                "Core", "Documents", "Settings", "Wire", "KubernetesAPI", "VolumeCopies", "Linux", "StateFiles",
+                "Identity", "Transport", "Archives", "Store", "KubernetesClient", "APIServer", "Controllers", "Kubelet",
+                "Runtime", "LocalVolumes", "Reporting", "Supervision", "DesiredObjects", "NodeState",
+                "NodeConfiguration", "Node", "ClusterPKI", "HighAvailability", "Backup", "NodeProcesses", "Lifecycle",
+                "Migration", "Upgrade", "Hosting", "Diagnostics", "MartletCommands", "Benchmarks", "CommandLineTool",
+                "TestSupport", nio, crypto, arguments, logging,
             ],
             exclude: [
                 "Browser", "Configuration/released-flags.txt", "Functions", "README.md", "Transcripts",

@@ -50,6 +50,7 @@ enum ModuleMap {
         "DNS": ["APIRules"],
         "Reporting": Set(Self.layers[5]),
         "Supervision": Set(Self.layers[5]),
+        "NodeState": Set(Self.layers[5]),
         "Benchmarks": ["MartletCommands"],
         "CommandLineTool": ["Supervision"],
         "martlet": ["Benchmarks"],

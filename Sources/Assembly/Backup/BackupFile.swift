@@ -76,7 +76,7 @@ package struct BackupFile {
         let record = NodeRecord(text: texts[Self.flagsName] ?? "")
         self.cluster = record.role == .worker ? nil : (try Self.keys(in: texts), try revision())
         self.record = record
-        self.peers = ClusterLayout.peers(in: (texts[Self.membersName] ?? "").split(separator: "\n").map(String.init))
+        self.peers = (texts[Self.membersName] ?? "").parts("\n").compactMap(KnownMember.init(line:))
         self.items = items.sorted()
         self.path = path
         self.key = key

@@ -7,6 +7,7 @@ internal import Node
 package import NodeConfiguration
 internal import NodeState
 package import Reporting
+internal import StateFiles
 package import Supervision
 
 /// The component that follows a `BackupSchedule`, and records its failures for `martlet status`.
@@ -120,15 +121,18 @@ package struct BackupScheduler: Sendable {
     private func checkDiskIsMounted() throws {
         let directory = self.schedule.directory
         let table = try LinuxSystemCalls().mountTable()
-        let record = CheckedFile(path: "\(ClusterLayout(self.options).lastBackup.path).disk")
-        let lines = record.lines
-        let former = lines.first == directory ? lines.dropFirst().first : nil
+        let record = ClusterLayout(self.options).backupDisk
+        // No backup at all would be worse than one on the wrong disk.
+        if let damage = record.damage {
+            self.logger.warning("the backups' disk is not checked", metadata: [LogKey.error: "\(damage)"])
+        }
+        let former = (try? record.read()).flatMap { $0.directory == directory ? $0.mountPoint : nil }
         if let former, former != "/", !table.entries.contains(where: { $0.target == former }) {
             let remedy = "mount it, or remove \(record.path) to go on without it"
             throw BootstrapError(.file, "\(former), which has held \(directory), is not mounted: \(remedy)")
         }
         // A full data disk must not prevent a backup.
-        try? record.write("\(directory)\n\(table.holder(of: directory)?.target ?? "/")\n")
+        try? record.write(DiskRecord(directory: directory, mountPoint: table.holder(of: directory)?.target ?? "/"))
     }
 
     /// Logs the warnings of a backup. A volume without data is the node's trouble, so it is a finding too.
@@ -152,8 +156,11 @@ package struct BackupScheduler: Sendable {
     /// Runs the command unless it has succeeded for the newest backup, which a file remembers across restarts.
     private func handOverNewest() async throws {
         guard let command = self.schedule.command else { return }
-        let record = SavedLines(path: "\(self.schedule.directory)/.handed-over-\(self.options.nodeName)")
-        let (newest, last) = try await BlockingWork.run(Self.threads) { (self.series.entries.last?.name, record.lines) }
+        let path = "\(self.schedule.directory)/.handed-over-\(self.options.nodeName)"
+        let record: NodeStateFile<[String]> = ClusterLayout(self.options).file(path, formerly: .list(), .guarded)
+        let (newest, last) = try await BlockingWork.run(Self.threads) {
+            (self.series.entries.last?.name, record.readOrEmpty())
+        }
         guard let newest, last != [newest] else { return }
         let seconds = self.secondsMax
         let shell = [Program.shell, "-c", "exec > /dev/null; \(command)", "sh", "\(self.schedule.directory)/\(newest)"]

@@ -11,7 +11,6 @@ internal import NodeState
 internal import Reporting
 internal import Settings
 internal import Store
-internal import Supervision
 
 /// Makes the `BackupFile` of a running control plane, or of a worker.
 package struct BackupWriter {
@@ -119,7 +118,7 @@ package struct BackupWriter {
             for (name, text) in try SharedKeys(directory: self.layout.pki).files.sorted(by: { $0.key < $1.key }) {
                 try add("pki/\(name)", Array(text.utf8))
             }
-            let members = self.layout.otherMembers.lines.map { $0 + "\n" }.joined()
+            let members = self.layout.otherMembers.readOrEmpty().map { $0.line + "\n" }.joined()
             if !members.isEmpty { try add(BackupFile.membersName, Array(members.utf8)) }
             let source = try Descriptor(path: snapshot, .readOnly)
             try begin(BackupFile.snapshotName, size: source.size())

@@ -1,9 +1,8 @@
 internal import Core
-internal import Identity
 internal import Linux
 internal import Logging
 package import NodeConfiguration
-internal import Supervision
+internal import StateFiles
 
 /// Renews the cluster's certificates while it runs, and restores their files and those of the CAs if they are lost.
 package struct CertificateRenewal {

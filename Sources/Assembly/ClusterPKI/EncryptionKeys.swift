@@ -33,9 +33,10 @@ package enum EncryptionKeys {
     package static func checkChange(in layout: ClusterLayout, to userPath: String?, for store: any KeyValueStore)
         async throws
     {
-        let record = SavedLines(path: "\(layout.encryption).replaced")
-        guard record.lines.first != userPath else { return }
-        let former = record.lines.first ?? layout.encryption
+        let record = layout.userEncryption
+        // Without the record, the objects are checked all the same.
+        guard record.readOrEmpty().first != userPath || record.damage != nil else { return }
+        let former = record.readOrEmpty().first ?? layout.encryption
         let active = userPath ?? layout.encryption
         let known = try RequiredFile.encryptionKeyNames(in: active)
         let unreadable = try await EncryptionFile.firstSealed(in: store) { sealed in
@@ -55,7 +56,7 @@ package enum EncryptionKeys {
                     + "\(former), or \(remedy)"
             )
         }
-        try record.write([userPath].compactMap(\.self))
+        try record.update([userPath].compactMap(\.self))
     }
 
     /// Makes a file with a new key where there is none.

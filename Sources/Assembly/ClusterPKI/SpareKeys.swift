@@ -1,8 +1,7 @@
-internal import Identity
 internal import Linux
 package import Logging
 internal import NodeState
-package import Supervision
+package import StateFiles
 
 /// A copy of the `SharedKeys` with which a control plane has last served, from which lost and damaged files are put
 /// back. It lies beside `pki/`, so that it outlasts the loss of that directory.
@@ -16,15 +15,15 @@ package struct SpareKeys: Sendable {
 
     package init(directory: String) { self.directory = directory }
 
-    package var file: CheckedFile { ClusterLayout.spareKeys(of: self.directory) }
-    private var keys: SharedKeys? { self.file.text.flatMap(SharedKeys.init(json:)) }
+    package var file: NodeStateFile<String> { ClusterLayout.spareKeys(of: self.directory) }
+    private var keys: SharedKeys? { (try? self.file.read()).flatMap(SharedKeys.init(json:)) }
 
     /// Copies the files, which must be known to work.
     package func save() throws { try self.file.write(SharedKeys(directory: self.directory).json) }
 
     /// Gives a copy of `pki/` its own spare keys, which may be the only sound ones.
     package func copy(besides directory: String) throws {
-        if let text = self.file.text { try SpareKeys(directory: directory).file.write(text) }
+        if let text = try? self.file.read() { try SpareKeys(directory: directory).file.write(text) }
     }
 
     /// Takes over the files that Martlet has just changed. If the copy is lost, it takes over the others as well.

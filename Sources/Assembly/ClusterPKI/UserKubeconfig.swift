@@ -8,7 +8,7 @@ package import NodeConfiguration
 package import NodeState
 package import Reporting
 internal import Settings
-internal import Supervision
+internal import StateFiles
 
 /// The kubeconfig of a person who runs `martlet`, to which the cluster is added as a context such as `martlet-local`.
 ///
@@ -58,11 +58,7 @@ package struct UserKubeconfig: Equatable, Sendable {
 
     /// The files that have the context of the cluster with this layout.
     package static func all(in layout: ClusterLayout) -> [UserKubeconfig] {
-        layout.userKubeconfigs.lines.compactMap { line in
-            let fields = line.split(separator: " ", maxSplits: 2)
-            guard fields.count == 3, let user = uid_t(fields[0]), let group = gid_t(fields[1]) else { return nil }
-            return UserKubeconfig(path: String(fields[2]), user: user, group: group)
-        }
+        layout.userKubeconfigs.readOrEmpty().map { UserKubeconfig(path: $0.path, user: $0.user, group: $0.group) }
     }
 
     /// True if users get the context automatically. It is false on a worker, and if the administrator's kubeconfig has
@@ -122,8 +118,9 @@ package struct UserKubeconfig: Equatable, Sendable {
 
     /// Adds the file to those that have a cluster's context.
     package func note(in layout: ClusterLayout) throws {
-        let record = layout.userKubeconfigs
-        try record.write((record.lines + ["\(self.user) \(self.group) \(self.path)"]).distinct)
+        let own = KubeconfigOwner(path: self.path, user: self.user, group: self.group)
+        let known = layout.userKubeconfigs.readOrEmpty()
+        if !known.contains(own) { try layout.userKubeconfigs.write(known + [own]) }
     }
 
     /// Takes the context out again, and deletes the file if nothing else is in it.

@@ -7,6 +7,7 @@ package import Logging
 package import NodeConfiguration
 internal import NodeState
 internal import Reporting
+internal import StateFiles
 internal import Supervision
 
 /// A worker's kubeconfig and its two certificates, which it gets by CertificateSigningRequests.
@@ -56,7 +57,7 @@ package struct WorkerIdentity: Sendable {
 
     /// Returns the text of the spare kubeconfig, if the kubeconfig is lost or damaged.
     private func replacement() throws -> String? {
-        guard let text = self.layout.spareKubeconfig.text else { return nil }
+        guard let text = try? self.layout.spareKubeconfig.read() else { return nil }
         return RestorableFile.isDamaged(try self.original.read() ?? [], copyOf: Array(text.utf8)) ? text : nil
     }
 

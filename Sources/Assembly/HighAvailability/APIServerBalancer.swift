@@ -3,7 +3,7 @@ package import KubernetesAPI
 package import Logging
 package import NodeConfiguration
 internal import NodeState
-internal import Supervision
+internal import StateFiles
 internal import Synchronization
 internal import Transport
 
@@ -24,14 +24,14 @@ package final class APIServerBalancer: Sendable {
     private let servers: Mutex<[Server]>
     private let relay = Mutex<TCPRelay?>(nil)
 
-    private var saved: SavedLines { ClusterLayout(self.options).apiServers }
+    private var saved: NodeStateFile<[String]> { ClusterLayout(self.options).apiServers }
 
     package init(_ options: ClusterOptions, clock: any WallClock, logger: Logger) {
         self.options = options
         self.clock = clock
         self.logger = logger
         self.servers = Mutex([])
-        self.use(self.saved.lines.compactMap(ControlPlaneEndpoint.init(argument:)))
+        self.use(self.saved.readOrEmpty().compactMap(ControlPlaneEndpoint.init(argument:)))
     }
 
     /// Takes the servers from the EndpointSlice of the Service `kubernetes`.

@@ -55,7 +55,7 @@ package struct MemberRebuild: Sendable {
 
     /// False if the store has no peers, or was rebuilt a short time ago.
     private var isAllowed: Bool {
-        guard !ClusterLayout(self.identity.options).otherMembers.lines.isEmpty else { return false }
+        guard !ClusterLayout(self.identity.options).otherMembers.readOrEmpty().isEmpty else { return false }
         let age = self.record.rebuiltAt.map { self.clock.now().secondsSinceEpoch &- $0 }
         return age.map { $0.magnitude > Self.pauseSeconds } ?? true
     }

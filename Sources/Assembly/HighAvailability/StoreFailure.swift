@@ -4,11 +4,13 @@ internal import Node
 package import NodeConfiguration
 internal import NodeState
 package import Reporting
+internal import StateFiles
 internal import Store
-internal import Supervision
 
 /// A reason why a control plane cannot go on with the store that it has.
-package enum StoreFailure: Error, Codable, Hashable {
+package enum StoreFailure: Error, StateValue, Codable, Hashable {
+    package static let version = 1
+
     /// The directory is empty, although it has held a store.
     case missing
     /// Files are damaged or incomplete, as the text says. A forced start can save a part of a salvageable store.
@@ -38,7 +40,7 @@ package enum StoreFailure: Error, Codable, Hashable {
         let layout = ClusterLayout(options)
         var remedies = Remedies(options, backup: await options.lastBackup())
         // After an interrupted join, this machine knows no members.
-        if layout.otherMembers.lines.isEmpty, let keys = try? SharedKeys(directory: layout.pki) {
+        if layout.otherMembers.readOrEmpty().isEmpty, let keys = try? SharedKeys(directory: layout.pki) {
             remedies.isClusterServed = await options.isEndpointServed(trusting: keys.caPEM, logger: logger)
         }
         return self.finding(at: layout.store, others: await others, remedies)

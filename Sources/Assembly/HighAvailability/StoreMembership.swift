@@ -37,12 +37,12 @@ package struct StoreMembership: Sendable {
     }
 
     /// The other members as this control plane knew them last.
-    package var others: [KnownMember] { self.layout.peers }
+    package var others: [KnownMember] { self.layout.otherMembers.readOrEmpty() }
 
     /// Saves the list that `others` reads. A member that has never run has no name or client URL, and is left out.
     package static func save(_ others: [Etcd.Member], in layout: ClusterLayout) throws {
-        try layout.otherMembers.write(
-            others.compactMap { other in other.clientURLs.first.map { "\(other.name) \($0)" } }
+        try layout.otherMembers.update(
+            others.compactMap { other in other.clientURLs.first.map { KnownMember(name: other.name, url: $0) } }
         )
     }
 
@@ -83,7 +83,7 @@ package struct StoreMembership: Sendable {
     /// Asks the other members for their states, all at the same time. If this control plane's certificate is unusable,
     /// they count as silent: it must not take itself for the only one.
     static func askOthers(of options: ClusterOptions, logger: Logger) async -> [MemberReport] {
-        let others = ClusterLayout(options).peers
+        let others = ClusterLayout(options).otherMembers.readOrEmpty()
         do {
             let membership = try StoreMembership(options, logger: logger)
             return await others.mapAtOnce { await membership.ask($0.name, at: [$0.url]) }
@@ -186,7 +186,7 @@ package struct StoreMembership: Sendable {
                 guard isGone else { throw failure ?? BootstrapError(.notReady, "the store keeps its member \(id)") }
             }
         }
-        try self.layout.otherMembers.write([])
+        try self.layout.otherMembers.update([])
     }
 
     private func removeOwn(_ client: EtcdStore) async throws {
@@ -243,7 +243,7 @@ extension CoreV1.Node {
         guard self.metadata.labels[NodeTrust.controlPlaneLabel] != nil,
             let address = self.status.addresses.first(where: { $0.type == .internalIP })?.address
         else { return nil }
-        return (self.metadata.name, "https://\(address.asURLHost):\(port)")
+        return KnownMember(name: self.metadata.name, url: "https://\(address.asURLHost):\(port)")
     }
 }
 

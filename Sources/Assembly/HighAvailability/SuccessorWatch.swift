@@ -1,7 +1,6 @@
 internal import Blocking
 package import ClusterPKI
 internal import Core
-internal import Identity
 internal import KubernetesAPI
 internal import KubernetesClient
 package import Logging
@@ -87,16 +86,16 @@ package struct SuccessorWatch {
 
     /// The other members. A member without data has only the list that its join saved.
     private var others: [KnownMember] {
-        guard self.hasData else { return ClusterLayout(self.options).peers }
+        guard self.hasData else { return ClusterLayout(self.options).otherMembers.readOrEmpty() }
         return self.member.members.filter { $0.id != self.member.memberID }.compactMap(Self.peer)
     }
 
     private static func peer(_ member: Etcd.Member) -> KnownMember? {
-        member.clientURLs.first.map { (member.name, $0) }
+        member.clientURLs.first.map { KnownMember(name: member.name, url: $0) }
     }
 
     private mutating func ask(_ peers: [KnownMember]) async -> [MemberReport] {
-        for (_, url) in peers where self.clients[url] == nil {
+        for url in peers.map(\.url) where self.clients[url] == nil {
             // A new connection gets the certificates as they are now.
             self.clients[url] = try? StoreMembership(self.options, logger: self.logger).client(of: [url], once: true)
         }

@@ -37,7 +37,7 @@ struct JoinCommand: AsyncParsableCommand {
         try HostRequirements.check()
         let file = try self.node.kubeadmFile(for: .join)
         let command = try file.map { try Self.parse($0.arguments + CommandLine.arguments.dropFirst(2)) } ?? self
-        try await command.join(self.node.configuration(kubeadm: file))
+        try await command.join(self.node.configuration(kubeadm: file, setsUpAnew: true))
     }
 
     private func join(_ configuration: ClusterConfiguration) async throws {

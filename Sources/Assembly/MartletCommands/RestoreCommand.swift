@@ -44,6 +44,6 @@ struct RestoreCommand: AsyncParsableCommand {
             confirmation: self.confirmation.value,
             logger: self.logging.logger()
         )
-        try await BootstrapError.advising { try await restore.run(self.node.configuration()) }
+        try await BootstrapError.advising { try await restore.run(self.node.configuration(setsUpAnew: true)) }
     }
 }

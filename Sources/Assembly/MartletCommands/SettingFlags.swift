@@ -169,11 +169,12 @@ struct NodeFlags: ParsableArguments {
     }
 
     /// Returns the settings from all sources. The flags override those of kubeadm's file.
-    func configuration(kubeadm: KubeadmConfiguration? = nil) throws -> ClusterConfiguration {
+    func configuration(kubeadm: KubeadmConfiguration? = nil, setsUpAnew: Bool = false) throws -> ClusterConfiguration {
         guard var settings = kubeadm?.settings else {
-            return try ClusterConfiguration(commandLine: self.document, filePath: self.config.map(Files.absolute))
+            let path = self.config.map(Files.absolute)
+            return try ClusterConfiguration(commandLine: self.document, filePath: path, setsUpAnew: setsUpAnew)
         }
         settings.merge(self.document)
-        return try ClusterConfiguration(commandLine: settings)
+        return try ClusterConfiguration(commandLine: settings, setsUpAnew: setsUpAnew)
     }
 }

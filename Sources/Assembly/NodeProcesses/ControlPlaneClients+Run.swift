@@ -95,7 +95,7 @@ extension ControlPlaneClients {
     private func keepManifests() async throws {
         var reconciler = ManifestReconciler(
             ManifestDirectory(self.options),
-            recordPath: self.layout.manifestRecord,
+            record: self.layout.manifestFile,
             nodeName: self.options.nodeName,
             client: self.ownClient,
             logger: self.logger.of("manifests")

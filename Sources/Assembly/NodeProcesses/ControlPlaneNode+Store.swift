@@ -100,7 +100,9 @@ extension ControlPlaneNode {
         }
         await self.logger.attempt { try record.noteOpening(clusterID: member.clusterID) }
         // A power cut just after the first join must not make this pass for the only control plane.
-        if self.layout.peers.isEmpty { await self.logger.attempt { try self.saveOthers(of: member) } }
+        if self.layout.otherMembers.readOrEmpty().isEmpty {
+            await self.logger.attempt { try self.saveOthers(of: member) }
+        }
         self.store.set(member)
         var failure: (any Error)?
         do {

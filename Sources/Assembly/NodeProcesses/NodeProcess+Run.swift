@@ -91,9 +91,9 @@ extension NodeProcess {
         didBecomeReady: @escaping @Sendable () async throws -> Void
     ) async throws {
         if self.role == .node {
-            try KernelSettingsRecord(path: ClusterLayout(options).kernelSettings).note(withIPv6: options.hasIPv6)
+            try KernelSettingsRecord(ClusterLayout(options)).note(withIPv6: options.hasIPv6)
         }
-        let record = ComponentRecord(prefix: ClusterLayout(options).health, role: self.role)
+        let record = ClusterLayout(options).components(of: self.role)
         let supervisor = Supervisor(sharing: (self.processTable, self.role), record: record)
         if options.isWorker {
             let worker = WorkerNode(

@@ -1,5 +1,4 @@
 internal import Linux
-package import Supervision
 
 /// The paths of a cluster's files.
 package struct ClusterLayout: Hashable, Sendable {
@@ -9,6 +8,10 @@ package struct ClusterLayout: Hashable, Sendable {
     package static let defaultStateDirectory = "/run/martlet"
     /// The name of the `DirectoryMarker` in both directories.
     package static let markerName = ".martlet"
+    /// The name of the `SavedSettings` in the data directory.
+    package static let settingsName = "node-settings"
+    /// Their name in data format 1.
+    package static let formerSettingsName = "node-flags"
     /// The directory that a cluster in namespaces shares with slirp4netns. It exists only inside of them.
     package static let privateNetworkDirectory = "/var/lib/martlet-network"
     /// The directory of the log of a node that has the default state directory.
@@ -17,7 +20,7 @@ package struct ClusterLayout: Hashable, Sendable {
     package static let networkListName = "10-martlet.conflist"
 
     package let dataDirectory: String
-    private let stateDirectory: String
+    let stateDirectory: String
 
     /// The default layout of a machine whose root directory is at this path.
     package init(below root: String) {
@@ -66,36 +69,8 @@ package struct ClusterLayout: Hashable, Sendable {
     package var networkList: String { "\(self.networkConfiguration)/\(Self.networkListName)" }
     /// A worker's kubeconfig, which names its client certificate.
     package var kubeletKubeconfig: String { "\(self.pki)/kubelet.conf" }
-    /// The copy from which a lost or damaged `kubeletKubeconfig` is put back.
-    package var spareKubeconfig: CheckedFile { CheckedFile(path: self.kubeletKubeconfig + ".spare") }
     /// The node's private key for an encrypted pod network.
     package var wireGuardKey: String { "\(self.pki)/wireguard.key" }
-    /// The API servers that a worker knew last.
-    package var apiServers: SavedLines { SavedLines(path: "\(self.dataDirectory)/api-servers") }
-    /// The pod CIDRs that the node had last.
-    package var podRanges: SavedLines { SavedLines(path: "\(self.dataDirectory)/pod-cidrs") }
-    /// The other members that a control plane's store knew last, each as its name and its client URL.
-    package var otherMembers: SavedLines { SavedLines(path: "\(self.dataDirectory)/store-members") }
-    /// The members that `otherMembers` lists. It reads that file.
-    package var peers: [KnownMember] { Self.peers(in: self.otherMembers.lines) }
-    /// The proxy variables that a start in the background has seen.
-    package var proxyVariables: SavedLines { SavedLines(path: "\(self.dataDirectory)/proxy") }
-    /// The users' kubeconfigs that have this cluster's context, each as user ID, group ID and path.
-    package var userKubeconfigs: SavedLines { SavedLines(path: "\(self.dataDirectory)/user-kubeconfigs") }
-    /// The `HostPathRecord`.
-    package var hostPaths: SavedLines { SavedLines(path: "\(self.dataDirectory)/host-paths") }
-    /// The time of the last backup, in seconds since the epoch, and its path.
-    package var lastBackup: SavedLines { SavedLines(path: "\(self.dataDirectory)/last-backup") }
-    /// The beginning of the paths of the `ComponentRecord`s.
-    package var health: String { "\(self.stateDirectory)/health" }
-    /// The `StuckPodRecord`.
-    var stuckPods: SavedLines { SavedLines(path: "\(self.stateDirectory)/stuck-pods") }
-    /// The `PublicationRecord` of a cluster of local nodes.
-    package var publishedPorts: String { "\(self.stateDirectory)/published-ports.json" }
-    /// The ports of the load balancers that a node of a named cluster serves.
-    package var balancerPorts: SavedLines { SavedLines(path: self.publishedPorts + ".load-balancers") }
-    /// The name and the addresses of the host of local nodes, for their API servers' certificates.
-    package var hostNames: SavedLines { Self.hostNames(in: self.dataDirectory) }
     /// The program and the backup that an upgrade can go back to.
     package var beforeUpgrade: String { "\(self.dataDirectory)/before-upgrade" }
     /// True if the machine holds a member of the store.
@@ -114,10 +89,6 @@ package struct ClusterLayout: Hashable, Sendable {
     package var logFile: String { "\(self.isUsualNode ? Self.logDirectory : self.stateDirectory)/martlet.log" }
     /// The `LogLevelFile` of the running node.
     package var logLevel: String { "\(self.stateDirectory)/log-level" }
-    /// The systemd unit that last ran the node.
-    package var journalUnit: SavedLines { SavedLines(path: "\(self.dataDirectory)/journal-unit") }
-    /// The kernel's settings as they were before the cluster.
-    package var kernelSettings: String { "\(self.stateDirectory)/kernel-settings" }
     /// The logs of pods, or a link to them.
     package var podLogs: String { "\(self.dataDirectory)/logs" }
     /// The crash reports.
@@ -131,12 +102,7 @@ package struct ClusterLayout: Hashable, Sendable {
     /// Returns the `pki` of a data directory.
     package static func pki(in directory: String) -> String { "\(directory)/pki" }
 
-    /// Returns the copy of the shared keys in a `pki` directory.
-    package static func spareKeys(of pki: String) -> CheckedFile { CheckedFile(path: pki + ".spare") }
-
     /// Returns the `volumes` of a data directory.
     package static func volumes(in directory: String) -> String { "\(directory)/volumes" }
 
-    /// Returns the `hostNames` of a data directory.
-    package static func hostNames(in directory: String) -> SavedLines { SavedLines(path: "\(directory)/host-names") }
 }

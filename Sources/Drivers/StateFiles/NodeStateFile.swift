@@ -12,9 +12,20 @@ package struct NodeStateFile<Value: StateValue>: Sendable {
     private static var bytesMax: Int { 16 << 20 }
 
     package let path: String
+    private let former: FormerFormat<Value>?
+    private let replace: @Sendable (_ path: String, _ bytes: [UInt8]) throws -> Void
 
     /// Refers to the file at a path. It need not exist, but its directory must before it is written.
-    package init(path: String) { self.path = path }
+    /// - Parameter replace: puts the bytes into the file atomically, by default so that they survive a power cut.
+    package init(
+        path: String,
+        former: FormerFormat<Value>? = nil,
+        replace: (@Sendable (_ path: String, _ bytes: [UInt8]) throws -> Void)? = nil
+    ) {
+        self.path = path
+        self.former = former
+        self.replace = replace ?? { try Files.replace($0, with: $1) }
+    }
 
     /// Returns the value, or nil if there is no file.
     /// - Throws: `StateFileError` if the file is damaged or of a later version, and `SyscallError` if it is unreadable.
@@ -29,10 +40,11 @@ package struct NodeStateFile<Value: StateValue>: Sendable {
         return try self.value(in: bytes)
     }
 
-    /// Replaces the file atomically. Only its owner can read it, and it survives a power cut once this has returned.
+    /// Replaces the file atomically. Only its owner can read it.
     package func write(_ value: Value) throws {
+        if let former, former.isInUse() { return try self.replace(self.path, Array(former.encode(value).utf8)) }
         let content = try value.encoded()
-        try Files.replace(self.path, with: Self.header(version: Value.version, for: content) + content)
+        try self.replace(self.path, Self.header(version: Value.version, for: content) + content)
     }
 
     /// Removes the file, so that a power cut does not bring it back. A missing file is no error.
@@ -44,7 +56,9 @@ package struct NodeStateFile<Value: StateValue>: Sendable {
 
     private func value(in bytes: [UInt8]) throws -> Value {
         guard bytes.starts(with: Self.prefix.utf8), let newline = bytes.firstIndex(of: UInt8(ascii: "\n")) else {
-            guard let value = Value.imported(from: bytes) else { throw StateFileError(.damaged, path: self.path) }
+            guard let value = self.former?.value(in: bytes) ?? Value.imported(from: bytes) else {
+                throw StateFileError(.damaged, path: self.path)
+            }
             return value
         }
         let content = Array(bytes[(newline + 1)...])

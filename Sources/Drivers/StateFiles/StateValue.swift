@@ -29,3 +29,23 @@ extension StateValue where Self: Codable {
         return try Array(encoder.encode(self)) + [UInt8(ascii: "\n")]
     }
 }
+
+/// A value of which a `NodeStateFile` holds a list or a table. One whose version must be raised needs a `StateValue`.
+package protocol StateEntry: Codable, Sendable {}
+
+extension Array: StateValue where Element: StateEntry {
+    package static var version: Int { 1 }
+}
+
+extension Dictionary: StateValue where Key == String, Value: StateEntry {
+    package static var version: Int { 1 }
+}
+
+/// A text is stored as it is.
+extension String: StateValue, StateEntry {
+    package static var version: Int { 1 }
+
+    package init(decoding bytes: [UInt8]) { self.init(decoding: bytes, as: UTF8.self) }
+
+    package func encoded() -> [UInt8] { Array(self.utf8) }
+}

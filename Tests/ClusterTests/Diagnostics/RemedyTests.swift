@@ -57,7 +57,7 @@ struct RemedyTests {
         let fixture = try BackupFixture()
         try await fixture.shell("mkdir -p data")
         let options = try fixture.options(role: .controlPlane)
-        try ClusterLayout(options).otherMembers.write(["two https://192.0.2.2:2379"])
+        try ClusterLayout(options).otherMembers.write([KnownMember(name: "two", url: "https://192.0.2.2:2379")])
         let finding = await StoreFailure.damaged("bad frame", isSalvageable: true).finding(
             options,
             logger: Logger(label: "")

@@ -80,6 +80,9 @@ list_and_watch() {
 # field OBJECT JSONPATH [FLAG...]: prints fields of an object on one line.
 field() { kubectl get $1 -o jsonpath="{$2}{'\n'}" "${@:3}"; }
 
+# state_value FILE FILTER: prints what a jq filter finds in one of a node's state files, below its header line.
+state_value() { tail -n +2 "$1" | jq -r "$2"; }
+
 # event SELECTOR [FLAG...]: waits for an Event with these fields, and prints the messages of all that have them.
 event() {
     await events 'length > 0' --field-selector "$@" &&

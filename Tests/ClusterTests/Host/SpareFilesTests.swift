@@ -60,7 +60,7 @@ struct SpareFilesTests {
         try reconciler.pass()
         try Files.write([], to: saved.spare.path)
         try reconciler.pass()
-        #expect(saved.spare.text == "--node-name=two\n")
+        #expect(try saved.spare.read()?.flags == ["--node-name": "two"])
     }
 
     @Test(arguments: [false, true]) func aLostCopyOfTheKeysIsWrittenAgainAndUpToDate(rotates: Bool) throws {
@@ -78,24 +78,25 @@ struct SpareFilesTests {
             try keys.write(to: spare.directory)
         }
         try reconciler.pass()
-        #expect(spare.file.text == keys.json)
+        #expect(try spare.file.read() == keys.json)
     }
 
     @Test func damagedSettingsAreNeverUsed() throws {
         let directory = FileManager.default.temporaryDirectory.path + "/spare-\(UUID().uuidString)"
         defer { try? Files.removeTree(directory) }
         let saved = SavedSettings(dataDirectory: directory)
-        let path = directory + "/node-flags"
+        let path = directory + "/node-settings"
         let flags = ["--node-name": "one", "--role": "worker"]
         try saved.write(NodeRecord(flags: flags))
         let sound = try Files.read(path)
         for damaged in [[], Array(sound.dropLast(14)), sound.dropLast(2) + Array("x\n".utf8)] {
             try Files.write(damaged, to: path)
             #expect(saved.record.flags == flags)
-            #expect(saved.damage != nil)
+            #expect(saved.notes.count == 1)
         }
-        // An earlier version writes no checksum, and leaves the copy out of date.
-        try Files.write(Array("--role=single\n".utf8), to: path)
-        #expect(saved.record.flags == ["--role": "single"])
+        try Files.write([], to: saved.spare.path)
+        #expect(throws: BootstrapError.self, performing: saved.check)
+        for lost in [path, saved.spare.path] { try Files.remove(lost) }
+        #expect(throws: BootstrapError.self, performing: saved.check)
     }
 }

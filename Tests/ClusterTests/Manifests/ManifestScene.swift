@@ -71,7 +71,7 @@ struct ManifestScene: Sendable {
         let path = "\(self.root)/\(node)"
         return ManifestReconciler(
             ManifestDirectory(path: path),
-            recordPath: "\(path).json",
+            record: NodeStateFile(path: "\(path).json"),
             nodeName: node,
             client: self.client,
             logger: Self.logger
@@ -83,7 +83,7 @@ struct ManifestScene: Sendable {
     func settle(_ node: String = "a") async throws -> [String] {
         var reconciler = self.reconciler(of: node)
         for _ in 0..<ManifestReconciler.looksPerPass + 2 { try await reconciler.look() }
-        return try ManifestRecord.read(at: "\(self.root)/\(node).json").findings.map(\.what)
+        return try NodeStateFile<ManifestRecord>(path: "\(self.root)/\(node).json").read()?.findings.map(\.what) ?? []
     }
 
     /// Writes a file of documents, with a modification time in seconds since the epoch.

@@ -152,8 +152,8 @@ struct BackupScheduleTests {
     }
 
     @Test func noBackupGoesToTheDiskBelowOneThatIsNotMounted() async throws {
-        let record = CheckedFile(path: "\(self.fixture.root)/data/last-backup.disk")
-        try record.write("\(self.directory)\n\(self.fixture.root)\n")
+        let record = DiskRecord(directory: self.directory, mountPoint: self.fixture.root)
+        try ClusterLayout(self.fixture.options()).backupDisk.write(record)
         #expect(try await self.pass().first?.cause?.contains("is not mounted") == true)
         try await self.fixture.shell("rm data/last-backup.disk")
         #expect(try await self.pass() == [])

@@ -37,10 +37,9 @@ struct StoreRecordTests {
         #expect(self.record.failure(of: forced) == nil)
     }
 
-    @Test(arguments: [("printf two >data/store/superseded", "two"), ("touch data/store/removed", nil)])
-    func aStoreThatAnEarlierVersionHasEndedStaysDown(command: String, successor: String?) async throws {
-        try await self.fixture.shell(command)
-        #expect(self.record.failure(of: self.options) == successor.map { .superseded(by: $0) } ?? .removed)
+    @Test func aStoreWhoseFinalFailureIsDamagedStaysDown() throws {
+        try Files.write([], to: self.record.finalFile.path)
+        #expect(self.record.failure(of: self.options) == .superseded(by: nil))
         try self.record.noteOpening(clusterID: 8)
         #expect(self.record.failure(of: self.options) == nil)
     }

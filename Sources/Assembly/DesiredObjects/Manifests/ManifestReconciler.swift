@@ -1,10 +1,11 @@
+internal import Blocking
 internal import Core
 package import KubernetesClient
 internal import Linux
 internal import Logging
 internal import Logs
 internal import Reporting
-internal import Runtime
+package import StateFiles
 internal import Supervision
 
 /// Applies the manifests of a control plane's directory, keeps them applied, and prunes the objects that leave it.
@@ -19,7 +20,7 @@ package struct ManifestReconciler {
     private static let findingsMax = 20
 
     private let directory: ManifestDirectory
-    private let recordPath: String
+    private let file: NodeStateFile<ManifestRecord>
     private let nodeName: String
     private let client: KubernetesClient
     private let logger: Logger
@@ -36,18 +37,18 @@ package struct ManifestReconciler {
     /// Reads the record of earlier passes. Without it, nothing worse happens than that objects are not pruned.
     package init(
         _ directory: ManifestDirectory,
-        recordPath: String,
+        record file: NodeStateFile<ManifestRecord>,
         nodeName: String,
         client: KubernetesClient,
         logger: Logger
     ) {
         self.directory = directory
-        self.recordPath = recordPath
+        self.file = file
         self.nodeName = nodeName
         self.client = client
         self.logger = logger
         do {
-            self.record = try ManifestRecord.read(at: recordPath)
+            self.record = try file.read() ?? ManifestRecord()
         } catch {
             logger.error("objects of former manifests will not be pruned", metadata: [LogKey.error: "\(error)"])
         }
@@ -169,7 +170,7 @@ package struct ManifestReconciler {
         let inode = self.content.objects.isEmpty ? self.record.directoryInode : self.directoryInode
         let record = ManifestRecord(objects: objects, findings: findings, directoryInode: inode)
         guard record != self.record else { return }
-        try await BlockingWork.run { [path = self.recordPath] in try JSONFile.write(record, to: path) }
+        try await BlockingWork.run { [file] in try file.write(record) }
         self.record = record
     }
 }

@@ -1,12 +1,10 @@
 internal import APIServer
-internal import Blocking
 internal import ClusterPKI
 internal import Controllers
 internal import Core
 internal import DesiredObjects
 internal import Documents
 internal import HighAvailability
-internal import Identity
 internal import KubernetesAPI
 internal import KubernetesClient
 internal import Lifecycle
@@ -17,6 +15,7 @@ package import NodeConfiguration
 internal import NodeState
 internal import Reporting
 internal import Runtime
+internal import StateFiles
 internal import Store
 internal import Supervision
 internal import Transport
@@ -82,7 +81,7 @@ package struct StatusCollector: Sendable {
             status.startedAt = (try? FileStatus(self.node.layout.pidFile)).map { Int64($0.modifiedSeconds) }
             status.isSupervisorStopped = ProcessTree.isStopped(process)
             status.components = self.components(of: process)
-            status.stuckPods = StuckPodRecord(self.node.layout).read()
+            status.stuckPods = self.node.layout.stuckPods.readOrEmpty()
             status.publishedPorts = PublicationRecord.read(self.node.layout)?.entries
             await self.addAnswers(to: &status)
             self.addLoops(to: &status)
@@ -93,7 +92,7 @@ package struct StatusCollector: Sendable {
         status.hungDirectory = await hungDirectory
         let files =
             self.addManifests(to: &status) + ManifestDirectory(self.options).staticPodFindings
-            + ImageArchives(directory: self.node.layout.images).findings
+            + ImageArchives(directory: self.node.layout.images).findings + self.node.layout.damagedFiles
         let reported = FindingRecord.Topic.running.flatMap { FindingRecord(self.node.layout, $0).findings }
         let ofFiles = isRunning ? self.options.components.flatMap { $0.findings(self.options) } : []
         let startErrors = await preflight + blockers
@@ -137,7 +136,7 @@ package struct StatusCollector: Sendable {
     private func addManifests(to status: inout NodeStatus) -> [Finding] {
         guard !self.options.isWorker else { return ManifestDirectory(self.options).workerFindings }
         // A record that cannot be read is logged and replaced by the component that keeps it.
-        guard let record = try? ManifestRecord.read(at: self.node.layout.manifestRecord) else { return [] }
+        guard let record = try? self.node.layout.manifestFile.read() else { return [] }
         if !record.objects.isEmpty {
             status.manifests = Dictionary(grouping: record.objects, by: \.file).mapValues(\.count)
         }
@@ -176,7 +175,8 @@ package struct StatusCollector: Sendable {
             record?.findings ?? [Finding(.portUnpublished, "no port is published", cause: cause, steps: start)]
         let stopped = [Finding(.stopped, "the cluster is not running", steps: start)]
         let isOff = cluster.nodes.allSatisfy { $0.holder == nil }
-        status.attention = isOff ? stopped : host.networkFindings + ports + reports.flatMap(\.findings)
+        status.attention =
+            isOff ? stopped : host.networkFindings + ports + self.node.layout.damagedFiles + reports.flatMap(\.findings)
         return status
     }
 
@@ -240,9 +240,9 @@ package struct StatusCollector: Sendable {
     }
 
     private func addLoops(to status: inout NodeStatus) {
-        let record = LoopRecord(self.node.layout)
-        status.loops = try? record.read()
-        if status.loops == nil { status.damagedLoopRecord = record.path }
+        let record = self.node.layout.loops
+        // The supervisor writes a missing record again.
+        do { status.loops = try record.read() ?? [] } catch { status.damagedLoopRecord = record.path }
     }
 
     private func components(of supervisor: Int32) -> [ComponentHealth] {
@@ -254,7 +254,7 @@ package struct StatusCollector: Sendable {
             }
             guard !process.isStopped else { return [.init(name: name, failure: "its process is stopped")] }
             // Components of these names only run others, and are worth naming only if they fail.
-            let parts = ComponentRecord(prefix: self.node.layout.health, role: role).read(now: SystemWallClock().now())
+            let parts = self.node.layout.components(of: role).read(now: SystemWallClock().now())
             return [.init(name: name, process: process.pid)]
                 + parts.filter { $0.failure != nil || !["node", "control-plane"].contains($0.name) }
         }
@@ -275,7 +275,7 @@ package struct StatusCollector: Sendable {
 
     /// Compares the clock with that of the API on a worker, and else with the nearest of the other control planes.
     private func clockSkew() async -> Int64? {
-        let others = self.node.layout.peers
+        let others = self.node.layout.otherMembers.readOrEmpty()
         let hosts = self.options.isWorker ? ["127.0.0.1"] : others.compactMap { HTTPURL(origin: $0.url)?.host }
         let skews = await hosts.mapAtOnce { [port = self.options.apiServer.port, logger = self.node.logger] host in
             let server = ControlPlaneEndpoint(host: host, port: port)
@@ -349,8 +349,10 @@ package struct StatusCollector: Sendable {
         guard let path = CrashDirectory(path: layout.crashes).reports.last, let file = try? FileStatus(path) else {
             return
         }
-        let summary = SavedLines(path: path).lines.filter { $0.hasPrefix("process: ") || $0.hasPrefix("cause: ") }
-            .map { $0.drop { $0 != " " }.dropFirst() }.joined(separator: ", ")
+        let summary = (Files.line(path) ?? "").parts("\n").filter {
+            $0.hasPrefix("process: ") || $0.hasPrefix("cause: ")
+        }
+        .map { $0.drop { $0 != " " }.dropFirst() }.joined(separator: ", ")
         status.lastCrash = FileRecord(time: Int64(file.modifiedSeconds), path: path, summary: summary)
     }
 }

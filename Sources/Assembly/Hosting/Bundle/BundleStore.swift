@@ -74,7 +74,7 @@ package final class BundleStore: Sendable {
     private static func isUnpacked(_ directory: String, checkingEachFile: Bool) -> Bool {
         let list = "\(directory)/\(Self.listName)"
         guard checkingEachFile else { return Files.exists(list) }
-        let paths = SavedLines(path: list).lines
+        let paths = (Files.line(list) ?? "").parts("\n")
         return !paths.isEmpty && paths.allSatisfy { Files.kind(of: "\(directory)/\($0)") != nil }
     }
 
@@ -85,7 +85,7 @@ package final class BundleStore: Sendable {
         do {
             try Files.makeRestricted(unfinished, mode: 0o755)
             let paths = try bundle.unpack(into: unfinished, for: directory)
-            try SavedLines(path: "\(unfinished)/\(Self.listName)").write(paths)
+            try Files.replace("\(unfinished)/\(Self.listName)", with: Array(paths.joined(separator: "\n").utf8))
             guard Files.exists(directory) else { return try Files.rename(unfinished, to: directory) }
             for path in paths + [Self.listName] where Files.kind(of: "\(directory)/\(path)") == nil {
                 try Files.rename("\(unfinished)/\(path)", to: "\(directory)/\(path)")

@@ -1,7 +1,8 @@
 internal import Core
 internal import Glibc
 internal import Linux
-internal import Supervision
+internal import NodeState
+internal import StateFiles
 
 /// The files that `martlet install` puts on a machine. A record lists them and the directories that were made for
 /// them, so that exactly those are removed again. Its calls block.
@@ -15,14 +16,14 @@ struct InstalledFiles {
     static let program = "/usr/local/bin/martlet"
     /// The end of the name under which a replaced file is kept until the installation has succeeded.
     private static let formerSuffix = ".former"
-    private static let record = SavedLines(path: "/usr/local/share/martlet/installed-files")
+    private static let record = NodeStateFile<[String]>(shared: "/usr/local/share/martlet/installed-files", .list())
 
     /// The paths of the installation that was there before.
-    private let former = Self.record.lines
+    private let former = Self.record.readOrEmpty()
     private var replaced: [String] = []
     private var made: [String] = []
 
-    static var areThere: Bool { !Self.record.lines.isEmpty }
+    static var areThere: Bool { !Self.record.readOrEmpty().isEmpty || Self.record.damage != nil }
 
     /// Returns the files below a directory of the bundle, each with the same path below the root.
     static func items(in tree: String, at path: String = "") throws -> [Item] {
@@ -32,6 +33,7 @@ struct InstalledFiles {
 
     /// Installs this program and other files. Afterwards, call `commit` or `rollBack`, also if this throws.
     mutating func install(_ items: [Item]) throws {
+        try Self.record.check(so: "the installed files are not known")
         try self.makeDirectory(Files.parent(Self.record.path))
         if self.former.isEmpty { self.made.append(Self.record.path) }
         let all = [Item(source: Program.ownPath, target: Self.program)] + items
@@ -92,7 +94,10 @@ struct InstalledFiles {
     }
 
     /// Removes all that the record lists.
-    static func removeAll() throws { try Self.remove(Self.record.lines) }
+    static func removeAll() throws {
+        try Self.record.check(so: "the installed files are not known")
+        try Self.remove(Self.record.readOrEmpty())
+    }
 
     /// Removes paths, the last one first. A directory stays if somebody else has put files into it.
     private static func remove(_ paths: [String]) throws {

@@ -7,6 +7,7 @@ internal import NodeConfiguration
 internal import NodeState
 internal import Reporting
 internal import Settings
+internal import StateFiles
 internal import Supervision
 internal import Systemd
 
@@ -20,7 +21,10 @@ package struct IsolatedCluster {
 
     /// The variable that asks for such a cluster where it is more likely that `sudo` was forgotten.
     private static let variable = "MARTLET_ROOTLESS"
-    private static let dataDirectories = SavedLines(path: ClusterLayout.privateNetworkDirectory + "/data-directories")
+    private static let dataDirectories = NodeStateFile<[String]>(
+        shared: ClusterLayout.privateNetworkDirectory + "/data-directories",
+        .list()
+    )
 
     private let files: IsolatedFiles
     private let purpose: Purpose
@@ -104,7 +108,8 @@ package struct IsolatedCluster {
         guard PrivateNetwork.isInUse else { return }
         // Nodes that start at the same time share the list, and may even have the same PID in their own namespaces.
         try Descriptor(path: ClusterLayout.privateNetworkDirectory, [.readOnly, .directory]).whileLocked {
-            try Self.dataDirectories.write((Self.dataDirectories.lines + [dataDirectory]).distinct)
+            try Self.dataDirectories.check(so: "the other nodes in these namespaces are not known")
+            try Self.dataDirectories.write((Self.dataDirectories.readOrEmpty() + [dataDirectory]).distinct)
         }
     }
 
@@ -212,9 +217,9 @@ package struct IsolatedCluster {
         guard let child = try CurrentProcess.fork() else {
             guard self.isIdle else { CurrentProcess.exit(EXIT_FAILURE) }
             let isGone = hasFailed ? self.isNew : self.purpose == .remove
-            let directories = Self.dataDirectories.lines + [NodeSettings.defaults.dataDirectory]
+            let directories = Self.dataDirectories.readOrEmpty() + [NodeSettings.defaults.dataDirectory]
             let hasData = directories.contains { Files.exists("\($0)/\(ClusterLayout.markerName)") }
-            if isGone, !hasData { try self.removeFiles() }
+            if isGone, !hasData, Self.dataDirectories.damage == nil { try self.removeFiles() }
             CurrentProcess.exit(EXIT_SUCCESS)
         }
         guard try Child.wait(pid: child) == EXIT_SUCCESS else { return }

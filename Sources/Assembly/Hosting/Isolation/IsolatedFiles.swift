@@ -5,7 +5,7 @@ internal import Linux
 internal import NodeConfiguration
 internal import NodeState
 internal import Reporting
-internal import Runtime
+internal import StateFiles
 internal import Supervision
 
 /// The files of an `IsolatedCluster`, and the root directory that shows them at the paths which a node expects.
@@ -61,19 +61,18 @@ struct IsolatedFiles {
 
     /// Returns nil for the cluster that has no name.
     func record() throws -> NamedClusterRecord? {
-        let path = self.data + NamedClusterRecord.path
         do {
-            return try JSONFile.read(NamedClusterRecord.self, at: path)
+            return try NamedClusterRecord.file(below: self.data).read()
         } catch {
             let remedy = "remove it, and a start chooses new ports, without the cluster's mounts"
-            throw BootstrapError(.file, "\(path) is damaged (\(error)): \(remedy)")
+            throw BootstrapError(.file, "\(error): \(remedy)")
         }
     }
 
     /// The file that commands lock while they start, enter or end the namespaces. It exists as long as the cluster.
     var lock: String { self.data + "/lock" }
     /// The PID of the namespaces' first process, its start time, and the ID of that boot.
-    var firstProcess: SavedLines { SavedLines(path: self.data + "/first-process") }
+    var firstProcess: String { self.data + "/first-process" }
     private var root: String { self.data + "/root" }
 
     /// Waits for the `lock`. The cluster that has no name gets its directories first.
@@ -89,7 +88,7 @@ struct IsolatedFiles {
 
     /// Returns the namespaces' first process; nil if they have ended.
     func findFirstProcess() throws -> (pid: Int32, handle: ProcessHandle)? {
-        let lines = self.firstProcess.lines
+        let lines = (Files.line(self.firstProcess) ?? "").parts("\n")
         guard let pid = lines.first.flatMap({ Int32($0) }), let handle = try? ProcessHandle(pid: pid),
             lines == Self.identity(of: pid), try !handle.waitForExit(milliseconds: 0)
         else { return nil }
@@ -113,7 +112,7 @@ struct IsolatedFiles {
     /// Removes what `make` and the namespaces have left. Files of the user or of pods stay.
     func remove() throws {
         try Files.removeTree(self.data + ClusterLayout.privateNetworkDirectory)
-        for path in [self.firstProcess.path, self.lock] + self.homeEntries.map({ self.data + $0 }) {
+        for path in [self.firstProcess, self.lock] + self.homeEntries.map({ self.data + $0 }) {
             try Files.remove(path)
         }
         let own = (Self.kept + Self.mirrored).map { self.data + $0 }

@@ -6,7 +6,6 @@ internal import Linux
 internal import NodeConfiguration
 internal import NodeState
 internal import Reporting
-internal import Supervision
 
 /// The process that makes the namespaces of an `IsolatedCluster`, and connects their network to the host's for as long
 /// as their first process lives. All of it runs on the only thread of its process.
@@ -38,7 +37,8 @@ struct NamespaceHolder {
         try self.files.mountShared()
         let first = try DetachedProcess(self.runFirstProcess)
         try first.channel.waitForByte()
-        try self.files.firstProcess.write(IsolatedFiles.identity(of: first.pid))
+        let identity = IsolatedFiles.identity(of: first.pid).map { $0 + "\n" }.joined()
+        try Files.replace(self.files.firstProcess, with: Array(identity.utf8))
         // The bundled connector runs only at the path at which the node has it.
         let own = Mount(source: self.files.data + "/var/lib", target: "/var/lib", flags: [.bind, .recursive])
         try LinuxSystemCalls().mount(own)

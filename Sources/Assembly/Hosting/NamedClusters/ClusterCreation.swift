@@ -1,12 +1,12 @@
 internal import ClusterPKI
 internal import Glibc
-internal import Identity
 internal import Linux
 internal import NodeConfiguration
 internal import NodeState
 package import Reporting
 internal import Runtime
 internal import Settings
+internal import StateFiles
 
 /// The making of a named cluster, which leaves nothing behind if it fails or is killed. It needs a single thread.
 package struct ClusterCreation {
@@ -112,7 +112,7 @@ package struct ClusterCreation {
             record.ports.append(registry)
             request.settings[\.localRegistry.$port] = registry.port
         }
-        try JSONFile.write(record, to: files.data + NamedClusterRecord.path)
+        try NamedClusterRecord.file(below: files.data).write(record)
         try Files.rename(files.data, to: self.cluster.files.data)
         return request.arguments
     }

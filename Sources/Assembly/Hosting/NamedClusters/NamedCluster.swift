@@ -8,8 +8,8 @@ internal import Node
 internal import NodeConfiguration
 internal import NodeState
 package import Reporting
-internal import Runtime
 internal import Settings
+internal import StateFiles
 internal import Supervision
 
 /// A cluster of `martlet cluster`: an `IsolatedCluster` with a name, a context, and ports that were chosen for it.
@@ -96,7 +96,7 @@ package struct NamedCluster {
             }
             guard ports != record.ports || ports.isEmpty else { return }
             record.ports = ports.isEmpty ? try choice.forServers(of: self.settings, prefersUsual: false) : ports
-            try JSONFile.write(record, to: self.files.data + NamedClusterRecord.path)
+            try NamedClusterRecord.file(below: self.files.data).write(record)
         }
     }
 

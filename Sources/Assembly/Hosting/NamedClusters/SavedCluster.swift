@@ -2,6 +2,7 @@ internal import Core
 internal import Linux
 internal import NodeState
 package import Reporting
+internal import StateFiles
 internal import Supervision
 
 /// The copy of a stopped cluster's directory, from which any number of clusters can start (`martlet cluster save`). It

@@ -112,7 +112,7 @@ package struct NodeJoin {
                     try await Self.joinStore(at: url, with: keys, as: options, logger: logger)
                 }
             }
-            try layout.apiServers.write([])
+            try layout.apiServers.update([])
             try await console.step("TLS bootstrap") {
                 try await WorkerIdentity(options: options, logger: logger)
                     .bootstrap(at: endpoint, token: token, caPEM: info.caPEM)

@@ -3,7 +3,7 @@ internal import Node
 internal import NodeState
 internal import Reporting
 internal import Runtime
-internal import Supervision
+internal import StateFiles
 
 /// The host's `manifests` and `images` directories, which its local nodes read through links in their own.
 struct HostFiles {

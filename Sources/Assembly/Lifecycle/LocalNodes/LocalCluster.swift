@@ -12,6 +12,7 @@ internal import NodeState
 package import Reporting
 internal import Runtime
 internal import Settings
+internal import StateFiles
 internal import Supervision
 
 /// A cluster of several `LocalNode`s on this machine (`martlet up --nodes`), set up by `init` and `join`.
@@ -68,8 +69,7 @@ package struct LocalCluster: Sendable {
 
     private var journal: OperationJournal { OperationJournal(dataDirectory: self.options.dataDirectory) }
 
-    /// The keys of the settings that have been saved, but that not all nodes may have been started with.
-    private var pendingKeys: SavedLines { SavedLines(path: "\(self.options.dataDirectory)/nodes.pending") }
+    private var pendingKeys: NodeStateFile<[String]> { ClusterLayout(self.options).pendingKeys }
 
     /// The address at which other machines reach the API; nil if it is not published.
     var publishedEndpoint: ControlPlaneEndpoint? {
@@ -112,7 +112,7 @@ package struct LocalCluster: Sendable {
         configuration.record.hasStore = false
         try await self.claim(configuration)
         do {
-            let keys = self.pendingKeys.lines
+            let keys = self.pendingKeys.readOrEmpty()
             let pending = NodeSettings.schema.settings.filter { keys.contains($0.key) }
             try await self.startNodes(changing: Set(pending), console: console)
             try Files.remove(self.pendingKeys.path)
@@ -283,9 +283,11 @@ package struct LocalCluster: Sendable {
     /// Checks the settings and the host, and saves the settings.
     private func claim(_ configuration: ClusterConfiguration) async throws {
         try self.checkFitsWhatIsThere(changed: configuration.changed)
+        try self.pendingKeys.check(so: "the flags of an interrupted start must be given again")
         try await Preflight(options: self.options).checkAndClaim()
         if !self.isBlank {
-            try self.pendingKeys.write((self.pendingKeys.lines + configuration.changed.sorted().map(\.key)).distinct)
+            let keys = self.pendingKeys.readOrEmpty() + configuration.changed.sorted().map(\.key)
+            try self.pendingKeys.update(keys.distinct)
         }
         try configuration.save()
     }
@@ -449,7 +451,7 @@ package struct LocalCluster: Sendable {
     /// Creates the bridge with the host's address, and starts the process that keeps the host's rules and ports.
     func makeNetwork(console: Console) async throws {
         try self.checkNetworksAreFree()
-        try KernelSettingsRecord(path: ClusterLayout(self.options).kernelSettings).note(withIPv6: self.options.hasIPv6)
+        try KernelSettingsRecord(ClusterLayout(self.options)).note(withIPv6: self.options.hasIPv6)
         let ip = try Program.required("ip")
         if if_nametoindex(self.bridge) == 0 {
             let mac = PodBridge.mac(for: self.shape.address(1))

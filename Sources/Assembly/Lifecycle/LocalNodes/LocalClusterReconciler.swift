@@ -9,8 +9,8 @@ internal import NodeConfiguration
 internal import NodeState
 internal import Proxy
 package import Reporting
-internal import Runtime
 internal import Settings
+internal import StateFiles
 internal import Supervision
 
 /// The host's process in a cluster of local nodes (`martlet node keep`). It keeps what the host does for them: the
@@ -98,10 +98,10 @@ package struct LocalClusterReconciler {
         let record = PublicationRecord(flags: self.cluster.shapeSettings.flags, entries: entries)
         await firewall.attempt { try await self.keepNAT() }
         await firewall.attempt { try await self.keepFirewalls(opening: record.open) }
-        await ports.attempt { try self.layout.hostNames.write(Self.hostNames()) }
-        guard record != self.record || !Files.exists(self.layout.publishedPorts) else { return }
+        await ports.attempt { try self.layout.hostNames.update(Self.hostNames()) }
+        guard record != self.record || !Files.exists(self.layout.publishedPorts.path) else { return }
         await ports.attempt {
-            try JSONFile.write(record, to: self.layout.publishedPorts, durable: false)
+            try self.layout.publishedPorts.write(record)
             self.record = record
         }
     }

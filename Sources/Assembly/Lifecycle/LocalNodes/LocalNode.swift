@@ -1,5 +1,6 @@
 internal import Core
 internal import Glibc
+internal import Identity
 package import Linux
 internal import Node
 package import NodeConfiguration
@@ -32,18 +33,18 @@ package struct LocalNode: Sendable {
     package static func name(_ number: Int) -> String { "node-\(number)" }
 
     package var name: String { self.options.nodeName }
-    private var pidFile: SavedLines { SavedLines(path: "\(self.options.stateDirectory).pid") }
+    private var pidFile: String { "\(self.options.stateDirectory).pid" }
 
     /// True once `init` or `join` has come far enough for `martlet up` to start it.
     package var isSetUp: Bool {
         let layout = ClusterLayout(self.options)
-        return !SavedSettings(dataDirectory: self.options.dataDirectory).record.isEmpty
+        return !layout.settings.isBlank
             && (self.options.isControlPlaneSetUp || Files.exists(layout.kubeletKubeconfig))
     }
 
     /// The PID of `unshare`; nil while the machine is off.
     package var holder: Int32? {
-        let words = self.pidFile.lines
+        let words = (Files.line(self.pidFile) ?? "").parts("\n")
         guard words.count == 2, let pid = Int32(words[0]), ProcessHandle.startTime(ofPID: pid) == UInt64(words[1]),
             Files.exists("/proc/\(pid)/ns/net")
         else { return nil }
@@ -123,7 +124,7 @@ package struct LocalNode: Sendable {
             directory: "/",
             newSession: true
         ).start()
-        try self.pidFile.write(["\(pid)", "\(ProcessHandle.startTime(ofPID: pid) ?? 0)"])
+        try KeyFile.write("\(pid)\n\(ProcessHandle.startTime(ofPID: pid) ?? 0)\n", to: self.pidFile, mode: 0o600)
         while !Files.exists(ready) {
             guard self.holder != nil else {
                 throw BootstrapError(.process, "unshare made no namespaces for \(self.name)")
@@ -143,7 +144,7 @@ package struct LocalNode: Sendable {
         for name in [self.options.cgroupName, self.options.systemCgroupName] { try await ControlGroups.remove(name) }
         for component in self.options.components { try await component.removeFromHost(self.options) }
         try Files.removeTree(self.options.stateDirectory)
-        try Files.remove(self.pidFile.path)
+        try Files.remove(self.pidFile)
     }
 
     /// Stops all of the machine's processes by SIGSTOP; its kernel goes on accepting connections.

@@ -6,6 +6,7 @@ internal import Logs
 package import NodeConfiguration
 internal import NodeState
 package import Reporting
+internal import StateFiles
 internal import Supervision
 
 /// The log of a node. It is in the journal while systemd runs the node, and else in a file. A node may have been run in
@@ -122,7 +123,8 @@ package struct NodeLog: Sendable {
     private var journal: (program: Program, arguments: [String])? {
         // The packaged unit may have failed before the node could record it.
         let usual = self.layout.isUsualNode && Files.exists("/run/systemd/system") ? "martlet.service" : nil
-        guard let unit = self.layout.journalUnit.lines.first ?? usual, let program = Program("journalctl") else {
+        guard let unit = self.layout.journalUnit.readOrEmpty().first ?? usual, let program = Program("journalctl")
+        else {
             return nil
         }
         return (program, ["--unit", unit, "--output", "cat", "--all", "--quiet", "--no-pager"])

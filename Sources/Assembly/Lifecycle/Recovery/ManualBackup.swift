@@ -11,6 +11,7 @@ internal import Node
 package import NodeConfiguration
 internal import NodeState
 internal import Reporting
+internal import StateFiles
 internal import Supervision
 internal import VolumeCopies
 
@@ -53,7 +54,7 @@ package struct ManualBackup {
             let fingerprint = file.nodesWithVolumes.isEmpty ? 0 : BackupSeries.fingerprint(of: volumes)
             let name = String(path.trimmingPrefix("\(self.path)/"))
             let revision = file.cluster?.revision ?? 0
-            let entry = BackupSeries.Entry(
+            let entry = BackupEntry(
                 name: name,
                 seconds: seconds,
                 sizeBytes: size,
@@ -64,8 +65,7 @@ package struct ManualBackup {
         }
         let now = SystemWallClock().now().secondsSinceEpoch
         let opener = self.keyFile.map(Files.absolute).map(FileRecord.opener)
-        let paths = [Files.absolute(path), opener].compactMap(\.self)
-        try? ClusterLayout(options).lastBackup.write(["\(now)"] + paths)
+        try? ClusterLayout(options).lastBackup.write(FileRecord(time: now, path: Files.absolute(path), keyFile: opener))
         if let retention { try series?.prune(keeping: retention) }
         Console().line("saved \(file.summary(countsNoVolumes: self.volumes)) in \(path)")
         let omissions = self.volumes && store != nil ? await self.omissions(in: file, of: nodes, options) : []

@@ -34,6 +34,7 @@ package struct QuorumRecovery {
         let console = Console()
         let logger = self.logger
         let membership = try StoreMembership(options, logger: logger)
+        try layout.otherMembers.check(so: "the other control planes are not known")
         let others = membership.others
         if operation.isResuming, await others.isEmpty ? true : membership.hasQuorum() {
             return console.line("Nothing is left to recover. If the node is stopped, run \(command: .up(.detach)).")
@@ -83,7 +84,7 @@ package struct QuorumRecovery {
         try await BackgroundProcess(layout: layout, console: console).start(
             options.upArguments + ["--force-new-cluster"]
         )
-        try layout.otherMembers.write([])
+        try layout.otherMembers.update([])
         console.line("To have their pods replaced now: kubectl delete node \(names.joined(separator: " "))")
     }
 }

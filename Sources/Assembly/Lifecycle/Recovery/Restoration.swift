@@ -75,7 +75,7 @@ struct Restoration {
         try self.configuration.save()
         try DataDiskRecord.beginAnew(options)
         try OwnedDirectory.data(options).claim(for: options.record)
-        try layout.otherMembers.write([])
+        try layout.otherMembers.update([])
         try WorkerIdentity(options: options, logger: self.logger).forget()
         try self.archive.keys.write(to: layout.pki)
         try store.adoptStaged()

@@ -9,6 +9,7 @@ internal import KubernetesClient
 internal import Logging
 internal import Node
 internal import NodeConfiguration
+internal import NodeState
 internal import Reporting
 internal import Supervision
 internal import Transport

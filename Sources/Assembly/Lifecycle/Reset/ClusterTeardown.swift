@@ -153,7 +153,7 @@ package struct ClusterTeardown {
             }
         }
         try await self.step("kernel settings") {
-            try await KernelSettingsRecord(path: layout.kernelSettings).restore()
+            try await KernelSettingsRecord(layout).restore()
         }
     }
 
@@ -175,7 +175,7 @@ package struct ClusterTeardown {
         do {
             try await membership.leave()
             // A reset that is repeated then does not depend on the others any more.
-            try ClusterLayout(options).otherMembers.write([])
+            try ClusterLayout(options).otherMembers.update([])
             self.console.line("This control plane was removed from the store's members.")
         } catch {
             let problem = "this control plane cannot be removed from the store's members (\(error))"

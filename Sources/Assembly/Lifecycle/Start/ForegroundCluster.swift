@@ -70,6 +70,7 @@ package struct ForegroundCluster {
             FindingRecord(ClusterLayout(self.options), topic).write([])
         }
         StoreRecord(ClusterLayout(self.options)).lastFailure = nil
+        ClusterLayout(self.options).warnOfDamage(on: self.console)
         let processTable = try ProcessTable()
         // The clock is created before the forks, so that the timers of all processes fire together.
         let clock = CoalescingClock.system

@@ -86,6 +86,7 @@ package struct SettingsEditor {
     package func unset(_ keys: [String]) throws {
         try HostRequirements.check()
         let saved = SavedSettings(dataDirectory: self.dataDirectory)
+        try saved.check()
         var record = saved.record
         var applied = saved.appliedFile
         let named = try keys.filter { $0 != "config" }.flatMap(Self.settings)

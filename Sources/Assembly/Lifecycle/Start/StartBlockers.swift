@@ -1,7 +1,6 @@
 internal import ClusterPKI
 internal import Core
 internal import HighAvailability
-internal import Linux
 package import Logging
 internal import Node
 package import NodeConfiguration
@@ -38,6 +37,7 @@ package struct StartBlockers: Sendable {
     }
 
     private func checkDirectories() throws {
+        try ClusterLayout(self.options).settings.check()
         try self.options.checkIsSameNode()
         for directory in OwnedDirectory.all(self.options) { try directory.checkCanClaim() }
     }

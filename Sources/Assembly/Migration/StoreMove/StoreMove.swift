@@ -106,7 +106,8 @@ package struct StoreMove {
         }
         try await self.checkIsOutside(external)
         let identity = try await ClusterIdentity.prepare(self.source, now: self.clock.now(), logger: self.logger)
-        let others = self.layout.peers.map(\.name).sorted()
+        try self.layout.otherMembers.check(so: "the other control planes cannot be removed from the store")
+        let others = self.layout.otherMembers.readOrEmpty().map(\.name).sorted()
         try await self.withClient(of: external) { etcd in
             let hasCopy = try await self.checkIsFree(etcd, of: external, id: identity.clusterID)
             if hasCopy { self.console.line("This replaces the cluster's outdated objects in \(external.name).") }
@@ -300,7 +301,7 @@ package struct StoreMove {
     }
 
     private func start(on place: String) async throws {
-        try self.layout.otherMembers.write([])
+        try self.layout.otherMembers.update([])
         try OwnedDirectory.data(self.target).claim(for: self.target.record)
         try await self.operation.finish()
         try await self.target.startInBackground(console: self.console, logger: self.logger)

@@ -1,7 +1,7 @@
 internal import Linux
 package import NodeConfiguration
-internal import NodeState
-internal import Supervision
+package import NodeState
+internal import StateFiles
 
 /// The scheduled backups that a node has made of its present store. Only these count, and only these are pruned: a
 /// file's name says neither which store it is of, nor that it is whole, nor, with a wrong clock, how old it is.
@@ -10,33 +10,16 @@ internal import Supervision
 /// that lies in the store's directory, so a store that is new, emptied or restored begins another series. Its methods
 /// block.
 package struct BackupSeries: Sendable {
-    /// One backup, which has been verified.
-    package struct Entry: Hashable, Sendable {
-        package var name: String
-        package var seconds: Int64
-        var sizeBytes: Int64
-        /// The store's revision; 0 on a worker.
-        var revision: Int64
-        /// The `fingerprint` of the volumes' directory; 0 without volumes.
-        var volumesFingerprint: UInt64
-
-        package init(name: String, seconds: Int64, sizeBytes: Int64, revision: Int64, volumesFingerprint: UInt64) {
-            self.name = name
-            self.seconds = seconds
-            self.sizeBytes = sizeBytes
-            self.revision = revision
-            self.volumesFingerprint = volumesFingerprint
-        }
-    }
-
     let directory: String
+    private let layout: ClusterLayout
     private let node: String
-    private let mark: SavedLines
+    let mark: NodeStateFile<[String]>
 
     package init(_ options: ClusterOptions, directory: String) {
         self.directory = directory
         self.node = options.nodeName
-        self.mark = SavedLines(path: Self.markPath(options))
+        self.layout = ClusterLayout(options)
+        self.mark = self.layout.file(Self.markPath(options), formerly: .list(), .guarded)
     }
 
     /// Makes the next scheduled backup the first of another series, so that those of data that have gone back do not
@@ -54,14 +37,18 @@ package struct BackupSeries: Sendable {
         return options.runsStore ? "\(layout.store)/backup-series" : "\(layout.lastBackup.path).series"
     }
 
-    /// The list; nil until the series has begun.
-    private var list: SavedLines? { self.mark.lines.first.flatMap { UInt64($0) }.map(self.list) }
+    /// The list; nil until the series has begun. If the mark or the list is damaged, its backups count as others.
+    private var list: NodeStateFile<[BackupEntry]>? {
+        self.mark.readOrEmpty().first.flatMap { UInt64($0) }.map(self.list)
+    }
 
-    private func list(_ mark: UInt64) -> SavedLines { SavedLines(path: "\(self.directory)/.series-\(mark)") }
+    func list(_ mark: UInt64) -> NodeStateFile<[BackupEntry]> {
+        self.layout.file("\(self.directory)/.series-\(mark)", formerly: .list(), .guarded)
+    }
 
     /// The backups whose files are still there and have their size, the newest last.
-    package var entries: [Entry] {
-        (self.list?.lines ?? []).compactMap(Entry.init).filter { entry in
+    package var entries: [BackupEntry] {
+        (self.list?.readOrEmpty() ?? []).filter { entry in
             let isNamedRight = !BackupSchedule.backups(among: [entry.name], node: self.node).isEmpty
             return isNamedRight && self.sizeBytes(of: entry.name) == entry.sizeBytes
         }
@@ -76,7 +63,7 @@ package struct BackupSeries: Sendable {
     package var noteOnOthers: String? { self.note(on: self.files, besides: self.entries) }
 
     /// Returns the `noteOnOthers` for a caller that has read both lists.
-    func note(on files: [(seconds: Int64, name: String)], besides entries: [Entry]) -> String? {
+    func note(on files: [(seconds: Int64, name: String)], besides entries: [BackupEntry]) -> String? {
         let own = Set(entries.map(\.name))
         let sizes = files.filter { !own.contains($0.name) }.compactMap { self.sizeBytes(of: $0.name) }
         guard !sizes.isEmpty else { return nil }
@@ -86,10 +73,10 @@ package struct BackupSeries: Sendable {
     }
 
     /// Adds a backup. This comes before its file gets its name, so that no interruption leaves one outside the series.
-    package func add(_ entry: Entry) throws {
+    package func add(_ entry: BackupEntry) throws {
         let list = try self.list ?? self.begin()
         // An external etcd whose revision has gone back has been emptied or restored.
-        try list.write((self.entries.filter { $0.revision <= entry.revision } + [entry]).map(\.line))
+        try list.write(self.entries.filter { $0.revision <= entry.revision } + [entry])
     }
 
     /// Deletes the backups that newer ones have displaced.
@@ -100,38 +87,17 @@ package struct BackupSeries: Sendable {
     }
 
     /// Returns all but the newest backups, and but the last one that has the volumes of each disk.
-    static func displaced(among entries: [Entry], retention: Int) -> [Entry] {
+    static func displaced(among entries: [BackupEntry], retention: Int) -> [BackupEntry] {
         let withVolumes = entries.filter { $0.volumesFingerprint != 0 }
         let lastWithVolumes = Dictionary(withVolumes.map { ($0.volumesFingerprint, $0) }) { $1 }
         return entries.dropLast(retention).filter { lastWithVolumes[$0.volumesFingerprint] != $0 }
     }
 
-    private func begin() throws -> SavedLines {
+    private func begin() throws -> NodeStateFile<[BackupEntry]> {
         let mark = UInt64.random(in: 0 ... .max)
         try self.mark.write(["\(mark)"])
         return self.list(mark)
     }
 
     private func sizeBytes(of name: String) -> Int64? { (try? FileStatus("\(self.directory)/\(name)"))?.size }
-}
-
-extension BackupSeries.Entry {
-    fileprivate var line: String {
-        "\(self.name) \(self.seconds) \(self.sizeBytes) \(self.revision) \(self.volumesFingerprint)"
-    }
-
-    /// Returns nil for a damaged line.
-    fileprivate init?(line: String) {
-        let words = line.split(separator: " ").map(String.init)
-        guard words.count == 5, let seconds = Int64(words[1]), let size = Int64(words[2]),
-            let revision = Int64(words[3]), let fingerprint = UInt64(words[4])
-        else { return nil }
-        self.init(
-            name: words[0],
-            seconds: seconds,
-            sizeBytes: size,
-            revision: revision,
-            volumesFingerprint: fingerprint
-        )
-    }
 }

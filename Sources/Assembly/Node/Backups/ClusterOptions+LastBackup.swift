@@ -1,6 +1,7 @@
 internal import Linux
 internal import NodeConfiguration
 package import NodeState
+internal import StateFiles
 internal import Supervision
 
 extension ClusterOptions {
@@ -14,11 +15,7 @@ extension ClusterOptions {
         }
     }
 
-    private var notedBackup: FileRecord? {
-        let lines = ClusterLayout(self).lastBackup.lines
-        guard lines.count >= 2, let time = Int64(lines[0]) else { return nil }
-        return FileRecord(time: time, path: lines[1], keyFile: lines.dropFirst(2).first)
-    }
+    private var notedBackup: FileRecord? { try? ClusterLayout(self).lastBackup.read() }
 
     /// A backup that has been moved elsewhere, as it should be, counts only if none is left here.
     private func findLastBackup() -> FileRecord? {

@@ -1,15 +1,16 @@
-internal import Blocking
 internal import Core
 internal import Linux
 internal import Logging
+internal import NodeState
 package import Reporting
 internal import Runtime
+internal import StateFiles
 internal import Supervision
 
 /// The image archives that lie in a node's `images` directory, which are imported when the node starts.
 package struct ImageArchives: Sendable {
     /// The outcome of an archive's last import.
-    private struct Outcome: Codable, Equatable, Sendable {
+    struct Outcome: StateEntry, Equatable {
         var version: FileStamp?
         /// The IDs of its images.
         var images: [String] = []
@@ -22,7 +23,9 @@ package struct ImageArchives: Sendable {
 
     package init(directory: String) { self.directory = directory }
 
-    private var recordPath: String { "\(self.directory)/archives.json" }
+    var record: NodeStateFile<[String: Outcome]> {
+        NodeStateFile("\(self.directory)/archives.json", of: Files.parent(self.directory), formerly: .bare)
+    }
 
     /// The names of the archives, sorted.
     package var names: [String] {
@@ -38,9 +41,7 @@ package struct ImageArchives: Sendable {
     }
 
     /// A record that cannot be read only makes the archives be imported again.
-    private var outcomes: [String: Outcome] {
-        (try? JSONFile.read([String: Outcome].self, at: self.recordPath)) ?? [:]
-    }
+    private var outcomes: [String: Outcome] { (try? self.record.read()) ?? [:] }
 
     /// The archives whose import has failed.
     package var findings: [Finding] {
@@ -83,7 +84,7 @@ package struct ImageArchives: Sendable {
                 )
             }
         }
-        if outcomes != former { try JSONFile.write(outcomes, to: self.recordPath) }
+        if outcomes != former { try self.record.write(outcomes) }
     }
 
     private func openStore(logger: Logger) async throws -> ImageStore {

@@ -1,9 +1,10 @@
-internal import DesiredObjects
+package import DesiredObjects
 internal import Kubelet
 internal import Linux
 package import NodeConfiguration
 internal import NodeState
 package import Reporting
+package import StateFiles
 
 extension ManifestDirectory {
     /// The directory of the node that has these options.
@@ -35,4 +36,9 @@ extension ManifestDirectory {
             )
         }
     }
+}
+
+extension ClusterLayout {
+    /// The file of the `ManifestRecord`.
+    package var manifestFile: NodeStateFile<ManifestRecord> { self.file(self.manifestRecord, formerly: .bare) }
 }

@@ -122,6 +122,7 @@ extension OwnedDirectory {
                 "pki", "store", "images", "kubelet", "manifests", "cni", "logs", "audit", "shim", "node-flags",
                 "api-servers", "pod-cidrs", "store-members", "before-upgrade", "nodes", "volumes", "crashes",
                 "user-kubeconfigs", "journal-unit", "proxy", "last-backup", "host-paths", "host-names",
+                "node-settings",
                 // The runtime's records, with what containers have written.
                 "sandboxes", "containers",
             ],

@@ -52,6 +52,7 @@ package final class NodeOperation {
                 let cause = "another operation has just changed the node's settings"
                 throw BootstrapError(.notReady, "nothing was changed, because \(cause); run this command again")
             }
+            operation.journal.warnOfDamage()
             let result = try await body(operation)
             operation.settle()
             try await operation.save(isRunning: false)

@@ -1,10 +1,11 @@
 internal import Core
 internal import Glibc
 internal import Linux
+internal import NodeConfiguration
 package import NodeState
 package import Reporting
+internal import Settings
 internal import StateFiles
-internal import Supervision
 
 /// A node's one lock, and the journal of the operation that holds it and of those that are unfinished. Its calls block.
 ///
@@ -32,7 +33,7 @@ package struct OperationJournal: Sendable {
     private var file: NodeStateFile<Content> { NodeStateFile(path: "\(self.directory)/\(Self.fileName)") }
 
     /// The path of the backup whose restore of a cluster of `--nodes` a version without a journal has not ended.
-    private var restoreMark: SavedLines { SavedLines(path: "\(self.directory)/nodes.restoring") }
+    private var restoreMark: String { "\(self.directory)/nodes.restoring" }
 
     /// The journals of the nodes of a cluster of `--nodes`.
     private var localNodes: [OperationJournal] {
@@ -51,16 +52,17 @@ package struct OperationJournal: Sendable {
     /// The operations that are unfinished, provided that none is running.
     var unfinished: [OperationEntry] {
         let entries = self.entries.filter { $0.outcome != .settled }
-        guard let backup = self.restoreMark.lines.first, !entries.contains(where: { $0.kind == .restore }) else {
+        guard Files.exists(self.restoreMark), !entries.contains(where: { $0.kind == .restore }) else {
             return entries
         }
+        let backup = Files.line(self.restoreMark)?.nonEmpty ?? "BACKUP"
         let command = RemedyStep.martlet(.restore(backup: backup), in: self.directory).command
         return entries + [OperationEntry(kind: .restore, command: command, step: "restore", outcome: .unstartable)]
     }
 
     /// Replaces the entries durably. The caller has the lock.
     func write(_ entries: [OperationEntry]) throws {
-        if !entries.contains(where: { $0.outcome == .unstartable }) { try Files.remove(self.restoreMark.path) }
+        if !entries.contains(where: { $0.outcome == .unstartable }) { try Files.remove(self.restoreMark) }
         if entries.isEmpty { try self.file.remove() } else { try self.file.write(Content(entries: entries)) }
     }
 
@@ -111,6 +113,12 @@ package struct OperationJournal: Sendable {
     }
 
     // MARK: Checks
+
+    /// Prints what an operation has to do without.
+    func warnOfDamage() {
+        let state = DirectoryMarker.read(in: self.directory)?.settings[\.$stateDirectory] ?? self.directory
+        ClusterLayout(dataDirectory: self.directory, stateDirectory: state).warnOfDamage(on: Console())
+    }
 
     /// The finding of the operation that is running, or else those of the unfinished ones.
     package var findings: [Finding] {

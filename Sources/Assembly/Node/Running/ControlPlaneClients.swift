@@ -98,7 +98,7 @@ package final class ControlPlaneClients: Sendable {
     package var isOnlyControlPlane: @Sendable () -> Bool {
         let isBuiltIn = self.options.externalStore == nil
         let others = self.layout.otherMembers
-        return { isBuiltIn && others.lines.isEmpty }
+        return { isBuiltIn && others.readOrEmpty().isEmpty && others.damage == nil }
     }
 
     /// Returns the address of a `ComponentServer`, with the certificate for the node's name and addresses.

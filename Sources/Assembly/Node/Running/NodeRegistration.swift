@@ -11,7 +11,6 @@ package import NodeConfiguration
 internal import NodeState
 internal import Proxy
 internal import Reporting
-internal import Runtime
 internal import Settings
 internal import Supervision
 
@@ -67,7 +66,7 @@ package struct NodeRegistration: Sendable {
                 let node = try await self.node()
                 options.assignedPodRanges = self.podRanges(of: node)
                 await self.logger.attempt { [ranges = options.assignedPodRanges] in
-                    try ClusterLayout(self.options).podRanges.write(ranges.map(\.description))
+                    try ClusterLayout(self.options).podRanges.update(ranges.map(\.description))
                 }
                 try await self.mark(node)
                 if !options.assignedPodRanges.isEmpty || !self.options.needsPodRange {

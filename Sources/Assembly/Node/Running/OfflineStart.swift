@@ -3,7 +3,6 @@ internal import KubernetesClient
 internal import Linux
 package import NodeConfiguration
 internal import NodeState
-internal import Supervision
 
 /// The start of a node whose API server is away, so that its static pods run. It uses the pod CIDR that it had last.
 package struct OfflineStart: Sendable {
@@ -28,7 +27,7 @@ package struct OfflineStart: Sendable {
             (try? Files.names(in: directory))?.contains(where: { !Files.exists("\(directory)/\($0)/.") }) == true
         else { return nil }
         var options = self.options
-        options.assignedPodRanges = ClusterLayout(self.options).podRanges.lines.compactMap(CIDR.init(network:))
+        options.assignedPodRanges = ClusterLayout(self.options).podRanges.readOrEmpty().compactMap(CIDR.init(network:))
         return options.assignedPodRanges.isEmpty && options.needsPodRange ? nil : options
     }
 

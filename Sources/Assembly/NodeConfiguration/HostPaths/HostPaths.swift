@@ -15,7 +15,7 @@ package struct HostPaths: Sendable {
     let root: String
 
     var layout: ClusterLayout { ClusterLayout(self.options) }
-    var record: HostPathRecord { HostPathRecord(saved: self.layout.hostPaths) }
+    var record: HostPathRecord { HostPathRecord(self.layout) }
 
     var kubelet: String { self.root + "/var/lib/kubelet" }
     package var logs: SharedPodLogs { SharedPodLogs(below: self.root + "/var/log") }
@@ -38,7 +38,7 @@ package struct HostPaths: Sendable {
     package var isKubeletTaken: Bool {
         guard Files.kind(of: self.kubelet) != nil, !self.leadsToKubelet else { return false }
         if let target = Files.linkTarget(self.kubelet) {
-            // The link that commit a4c1fb85 has made dangles once the data directory has been moved.
+            // The link of `takeKubelet` dangles once the data directory has been moved.
             return target != "\(NodeSettings.defaults.dataDirectory)/kubelet" || Files.exists(self.kubelet)
         }
         return (try? Files.names(in: self.kubelet))?.isEmpty != true

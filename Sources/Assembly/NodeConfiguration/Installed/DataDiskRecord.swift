@@ -1,7 +1,9 @@
 internal import Glibc
+internal import Identity
 internal import Linux
 internal import NodeState
 package import Reporting
+internal import StateFiles
 internal import Supervision
 
 /// Remembers that the machine's node has its data directory on another file system than the root.
@@ -10,46 +12,36 @@ internal import Supervision
 /// make an empty cluster. Only a record outside of it can tell the two apart. If the node is set up anew meanwhile, the
 /// record gets a third line, so that the disk cannot bring the former node back unnoticed.
 package struct DataDiskRecord: Sendable {
-    /// The content of the record.
-    private struct Entry {
-        var mountPoint: String
-        /// True if the node was set up anew while its disk was away.
-        var isWithoutDisk = false
-    }
-
-    private static let file = SavedLines(path: "/etc/martlet/data-disk")
-    private static let withoutDisk = "without-disk"
+    /// Programs of all versions must find it, since each could make that empty cluster.
+    private static let file = NodeStateFile<DiskRecord>(shared: "/etc/martlet/data-disk", .fields)
 
     let dataDirectory: String
 
     package init(dataDirectory: String) { self.dataDirectory = dataDirectory }
 
     /// The file that tells a node that was set up while its disk was away from the node on that disk.
-    private var mark: String { "\(self.flagsPath).\(Self.withoutDisk)" }
-    private var flagsPath: String { SavedSettings(dataDirectory: self.dataDirectory).file.path }
+    private var mark: String { "\(self.flagsPath).without-disk" }
+    private var flagsPath: String { SavedSettings(dataDirectory: self.dataDirectory).formerPath }
 
     /// The record; nil if there is none for this data directory.
-    private var entry: Entry? {
-        let lines = Self.file.lines
-        guard lines.count >= 2, lines[0] == self.dataDirectory else { return nil }
-        return Entry(mountPoint: lines[1], isWithoutDisk: lines.count > 2)
-    }
+    private var entry: DiskRecord? { (try? Self.file.read()).flatMap { $0.directory == self.dataDirectory ? $0 : nil } }
 
-    private func write(_ entry: Entry) throws {
-        try Self.file.write([self.dataDirectory, entry.mountPoint] + (entry.isWithoutDisk ? [Self.withoutDisk] : []))
+    /// The directory's marker is no sign of a node, since a restore or a join that fails leaves one behind.
+    private var hasNode: Bool {
+        let keys = ClusterLayout.pki(in: self.dataDirectory)
+        return [keys, ClusterLayout.spareKeys(of: keys).path, self.flagsPath].contains(where: Files.exists)
     }
 
     /// The finding for a data directory that is not on the disk on which the node has last run.
     package var finding: Finding? {
-        guard let entry = self.entry else { return nil }
+        guard let entry = self.entry else {
+            return self.hasNode ? nil : Self.file.finding(so: "the disk of this machine's node may not be mounted")
+        }
         if entry.isWithoutDisk {
             return self.mountPoint == entry.mountPoint || Files.exists(self.mark) ? nil : self.returnedDisk
         }
-        // The directory's marker is no sign of a node, since a restore or a join that fails leaves one behind.
-        let keys = ClusterLayout.pki(in: self.dataDirectory)
-        let hasNode = [keys, ClusterLayout.spareKeys(of: keys).path, self.flagsPath].contains(where: Files.exists)
         // An outdated copy may lie below the mount point, from before the data were moved to their disk.
-        guard !hasNode || self.mountPoint == "/" else { return nil }
+        guard !self.hasNode || self.mountPoint == "/" else { return nil }
         let anew = "run \(command: .restore()) or `martlet join`; to start with what is there, remove \(Self.file.path)"
         return Finding(
             .diskMissing,
@@ -100,7 +92,7 @@ package struct DataDiskRecord: Sendable {
         let target = record.mountPoint
         if let entry = record.entry, entry.isWithoutDisk, entry.mountPoint == target { return }
         if let target, target != "/" {
-            try record.write(Entry(mountPoint: target))
+            try Self.file.write(DiskRecord(directory: options.dataDirectory, mountPoint: target))
         } else {
             try Self.remove(options)
         }
@@ -113,8 +105,8 @@ package struct DataDiskRecord: Sendable {
         guard let entry = record.entry, let target = record.mountPoint,
             entry.isWithoutDisk || entry.mountPoint != target
         else { return try Self.remove(options) }
-        try SavedLines(path: record.mark).write(["See \(Self.file.path)."])
-        try record.write(Entry(mountPoint: target, isWithoutDisk: true))
+        try KeyFile.write("See \(Self.file.path).\n", to: record.mark, mode: 0o600)
+        try Self.file.write(DiskRecord(directory: options.dataDirectory, mountPoint: target, isWithoutDisk: true))
     }
 
     /// Removes the record.

@@ -1,16 +1,14 @@
+internal import Documents
 internal import Linux
 internal import NodeState
 internal import Reporting
 package import Settings
-internal import Supervision
+internal import StateFiles
 
-/// The file `.martlet`, which marks a directory as belonging to a cluster and records the settings of its last start:
-///
-///     made                          or `found`, where the directory was there before the cluster
-///     --data-dir /var/lib/martlet   one line a flag
-///
-/// Where `martlet reset` has kept volumes, the line `only volumes` takes the place of the flags.
-package struct DirectoryMarker: Equatable, Sendable {
+/// The file `.martlet`, which marks a directory as belonging to a cluster and records the settings of its last start.
+package struct DirectoryMarker: StateValue, Equatable {
+    package static let version = 1
+
     /// True if the directory was created with the cluster, and is removed with it.
     package var wasMade: Bool
     /// The settings and the state of the last start.
@@ -25,23 +23,38 @@ package struct DirectoryMarker: Equatable, Sendable {
         self.record = record
     }
 
-    /// Reads the file's text.
-    init(text: String) {
-        let lines = text.split(separator: "\n")
-        self.wasMade = lines.first == "made"
-        self.hasOnlyVolumes = lines.contains("only volumes")
-        let pairs = lines.filter { $0.hasPrefix("--") }.map { String($0).cut(at: " ") }
-        self.record = NodeRecord(flags: Dictionary(pairs.map { ($0.head, $0.tail ?? "") }) { $1 })
+    package init(decoding bytes: [UInt8]) throws {
+        let json = try JSONParser.parse(bytes)
+        self.init(wasMade: json["wasMade"] == true, record: NodeRecord(stored: json["record"] ?? .null))
+        self.hasOnlyVolumes = json["hasOnlyVolumes"] == true
     }
 
-    var text: String {
-        let lines = self.record.flags.sorted { $0.key < $1.key }.map { "\($0.key) \($0.value)\n" }
-        return (self.wasMade ? "made\n" : "found\n") + (self.hasOnlyVolumes ? "only volumes\n" : lines.joined())
+    package func encoded() -> [UInt8] {
+        let json: JSONValue = [
+            "wasMade": .bool(self.wasMade), "hasOnlyVolumes": .bool(self.hasOnlyVolumes),
+            "record": self.hasOnlyVolumes ? .null : self.record.stored,
+        ]
+        return json.encodedLine
     }
 
-    /// The marker of a directory; nil where there is none.
+    /// Returns the marker's file in one of a node's directories.
+    static func file(in directory: String, of dataDirectory: String) -> NodeStateFile<Self> {
+        NodeStateFile("\(directory)/\(ClusterLayout.markerName)", of: dataDirectory, formerly: .fields)
+    }
+
+    /// The marker of a directory; nil where there is none. One that is damaged still marks its directory, and the saved
+    /// settings stand in for its own until the next start writes it anew.
     package static func read(in directory: String) -> DirectoryMarker? {
-        Files.line("\(directory)/\(ClusterLayout.markerName)").map(DirectoryMarker.init(text:))
+        let file = Self.file(in: directory, of: directory)
+        do {
+            return try file.read()
+        } catch {
+            // A directory of that name is somebody else's.
+            guard file.damage != nil, Files.kind(of: file.path) == .file else { return nil }
+            var record = SavedSettings(dataDirectory: directory).record
+            if !record.isEmpty { record.settings[\.$dataDirectory] = directory }
+            return DirectoryMarker(wasMade: false, record: record)
+        }
     }
 
     /// The marker of a data directory whose cluster has had objects, in the built-in store or in an external one.
@@ -53,12 +66,9 @@ package struct DirectoryMarker: Equatable, Sendable {
     /// Writes the marker if it has changed. A full disk is not an error, because an existing cluster must still start;
     /// a later start then writes the marker.
     package func write(in directory: String) throws {
-        guard Self.read(in: directory) != self else { return }
-        do throws(SyscallError) {
-            try Files.replace("\(directory)/\(ClusterLayout.markerName)", with: Array(self.text.utf8))
-        } catch {
-            guard error.isForLackOfSpace else { throw error }
-        }
+        do {
+            try Self.file(in: directory, of: self.settings[\.$dataDirectory] ?? directory).write(self)
+        } catch let error as SyscallError where error.isForLackOfSpace {}
     }
 }
 
@@ -88,10 +98,13 @@ extension ClusterOptions {
 
     /// Throws if a member of a store with other members would start at a new address, at which they never look for it.
     package func checkKeepsMemberAddress() throws {
-        guard self.role == .controlPlane, !self.forcesNewCluster, !ClusterLayout(self).otherMembers.lines.isEmpty,
+        guard self.role == .controlPlane, !self.forcesNewCluster,
             let former = DirectoryMarker.read(in: self.dataDirectory)?.settings[\.node.$ips]?.first?.description,
             former != self.nodeAddress
         else { return }
+        let others = ClusterLayout(self).otherMembers
+        try others.check(so: "other control planes may know this one at \(former)")
+        guard !others.readOrEmpty().isEmpty else { return }
         throw BootstrapError(
             .badOption,
             "the other control planes know this one at \(former): \(self.lostAddressRemedy)"

@@ -2,7 +2,6 @@ internal import APIServer
 internal import Glibc
 internal import Linux
 internal import Reporting
-internal import Runtime
 internal import Settings
 internal import Supervision
 
@@ -25,6 +24,7 @@ package enum InstalledNode {
             return try ClusterOptions(saved)
         }
         guard !last.isEmpty else {
+            try SavedSettings(dataDirectory: directory).check()
             try DataDiskRecord(dataDirectory: directory).check()
             if directory == SettingsFile.dataDirectory { try SettingsFile.checkDefault() }
             throw BootstrapError(.badOption, "there is no cluster in \(directory): name its directory with --data-dir")

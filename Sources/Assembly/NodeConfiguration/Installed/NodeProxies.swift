@@ -3,19 +3,19 @@ internal import KubernetesClient
 internal import Linux
 package import NodeState
 package import Reporting
-internal import Supervision
+internal import StateFiles
 package import Transport
 
 /// A node's proxy variables. A command that starts the node in the background saves those that it sees, since neither
 /// sudo nor systemd would pass them to the next start. A variable in the environment wins over the saved one.
 package struct NodeProxies {
-    private let file: SavedLines
+    private let file: NodeStateFile<[String]>
     /// The service's environment file, which commands would otherwise not see; nil for a node that is not its own.
-    private let serviceFile: SavedLines?
+    private let serviceFile: String?
 
     package init(_ layout: ClusterLayout) {
         self.file = layout.proxyVariables
-        self.serviceFile = layout.isUsualNode ? SavedLines(path: "/etc/default/martlet") : nil
+        self.serviceFile = layout.isUsualNode ? "/etc/default/martlet" : nil
     }
 
     /// Makes a command use the proxies of the node with this data directory, if there is one.
@@ -33,17 +33,21 @@ package struct NodeProxies {
         return ProxySettings(environment: { all[$0] }).variables
     }
 
-    private var ofService: [String: String] { Self.variables(in: self.serviceFile?.lines ?? []) }
+    private var ofService: [String: String] {
+        Self.variables(in: self.serviceFile.flatMap(Files.line)?.parts("\n") ?? [])
+    }
 
     var settings: ProxySettings {
-        let fallback = Self.variables(in: self.file.lines).merging(self.ofService) { $1 }
+        let fallback = Self.variables(in: self.file.readOrEmpty()).merging(self.ofService) { $1 }
         return ProxySettings(environment: CurrentProcess.environment(_:), fallback: fallback)
     }
 
     package func save() throws {
-        let saved = Self.variables(in: self.file.lines)
+        let saved = Self.variables(in: self.file.readOrEmpty())
         let variables = ProxySettings(environment: CurrentProcess.environment(_:), fallback: saved).variables
-        try self.file.write(variables.filter { !$0.value.isEmpty }.map { "\($0)=\($1)" }.sorted())
+        let assignments = variables.filter { !$0.value.isEmpty }.map { "\($0)=\($1)" }.sorted()
+        // A damaged file stays, and is reported, until there are variables to take its place.
+        if !assignments.isEmpty || self.file.damage == nil { try self.file.update(assignments) }
     }
 
     /// The lines that tell at a start which proxies are used. They contain no credentials.
@@ -52,8 +56,8 @@ package struct NodeProxies {
         let given = ProxySettings(environment: CurrentProcess.environment(_:))
         let exempt = settings.variables["NO_PROXY"]?.nonEmpty.map { " and \($0)" } ?? ""
         return [("HTTPS", "HTTPS_PROXY"), ("HTTP", "HTTP_PROXY")].compactMap { scheme, name in
-            let file = self.ofService[name] == nil ? self.file : self.serviceFile ?? self.file
-            let source = given.variables[name] == nil ? "\(name) in \(file.path)" : name
+            let path = self.ofService[name] == nil ? self.file.path : self.serviceFile ?? self.file.path
+            let source = given.variables[name] == nil ? "\(name) in \(path)" : name
             do throws(TransportError) {
                 return try settings.proxy(in: name).map {
                     ConsoleEvent(

@@ -1,11 +1,14 @@
+internal import Documents
 package import Settings
+internal import StateFiles
 
 /// A node's settings, with the state that commands have recorded for it. It is kept in `SavedSettings`, in the
 /// `DirectoryMarker` and in backups.
 ///
 /// The state is no setting, but has the same file, because one write must change both: with the settings of a
 /// restore, a start must already refuse to make a new store.
-package struct NodeRecord: Equatable, Sendable {
+package struct NodeRecord: StateValue, Equatable {
+    package static let version = 1
     private static let roleName = "--role"
     private static let storeName = "--has-store"
     private static let kubeadmName = "--kubeadm-cluster"
@@ -41,7 +44,7 @@ package struct NodeRecord: Equatable, Sendable {
         return flags
     }
 
-    /// The values as lines of `--flag=value`.
+    /// The values as lines of `--flag=value`, which all versions read in backups and in the cluster's ConfigMap.
     package var text: String { Self.text(of: self.flags) }
 
     package static func text(of flags: [String: String]) -> String {
@@ -71,9 +74,51 @@ extension NodeRecord {
     }
 
     package init(text: String) { self.init(flags: Self.flags(in: text)) }
+
+    init(stored json: JSONValue) {
+        self.settings = NodeDocument(stored: json["settings"])
+        self.role = json["role"]?.string.flatMap(NodeRole.init(rawValue:))
+        self.hasStore = json["hasStore"] == true
+        self.isInKubeadmCluster = json["isInKubeadmCluster"] == true
+    }
+
+    var stored: JSONValue {
+        [
+            "role": self.role.map { .string($0.rawValue) } ?? .null, "hasStore": .bool(self.hasStore),
+            "isInKubeadmCluster": .bool(self.isInKubeadmCluster), "settings": self.settings.stored,
+        ]
+    }
+
+    package init(decoding bytes: [UInt8]) throws { self.init(stored: try JSONParser.parse(bytes)) }
+
+    package func encoded() -> [UInt8] { self.stored.encodedLine }
+}
+
+extension JSONValue {
+    /// The content of a state file.
+    var encodedLine: [UInt8] { self.encoded + [UInt8(ascii: "\n")] }
 }
 
 extension NodeDocument {
+    private static let settingsByKey = Dictionary(NodeSettings.schema.settings.map { ($0.key, $0) }) { $1 }
+
+    /// Reads what `stored` has returned, in this version of Martlet or in another.
+    init(stored json: JSONValue?) {
+        self.init()
+        for member in json?.object ?? JSONObject() where !member.value.isNull {
+            guard let setting = Self.settingsByKey[member.key] else {
+                self.otherProblems.add("the saved key \(member.key) is unknown to this version of Martlet", at: .saved)
+                continue
+            }
+            self.set(setting, to: member.value, origin: .saved)
+        }
+    }
+
+    /// The values by the keys of the configuration file.
+    var stored: JSONValue {
+        .object(JSONObject(self.entries.map { ($0.key.key, $0.value.value) }.sorted { $0.0 < $1.0 }))
+    }
+
     /// Returns one line for each of some settings to which the document that was asked for gives another value.
     package func differences(from wanted: NodeDocument, among settings: some Sequence<SettingDescriptor>) -> [String] {
         settings.sorted().compactMap { setting in

@@ -110,7 +110,7 @@ extension ClusterOptions {
             return start
                 + "\(command: .unsetConfig(key: "node.ips")), and start the node again: it then follows its address"
         }
-        let others = ClusterLayout(self).otherMembers.lines.count
+        let others = ClusterLayout(self).otherMembers.readOrEmpty().count
         guard others > 0 else {
             return start + "\(command: .up(.newAddress)). Workers that knew only the old address must then be "
                 + "stopped, and run the line of \(command: .createToken())"

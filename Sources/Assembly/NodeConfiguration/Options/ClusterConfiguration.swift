@@ -1,5 +1,4 @@
 internal import KubernetesAPI
-internal import Linux
 internal import Reporting
 package import Settings
 
@@ -34,13 +33,16 @@ package struct ClusterConfiguration: Sendable {
     package let saved: SavedSettings
 
     /// Reads the sources. Nothing is written, and the values are checked only by `options()`.
-    /// - Parameter filePath: the absolute path of the configuration file, if the command line names one.
-    package init(commandLine: NodeDocument, filePath: String? = nil) throws {
+    /// - Parameters:
+    ///   - filePath: the absolute path of the configuration file, if the command line names one.
+    ///   - setsUpAnew: true for a command that gives the node all its settings, and so needs none that are damaged.
+    package init(commandLine: NodeDocument, filePath: String? = nil, setsUpAnew: Bool = false) throws {
         let named = filePath.map { SettingsFile.directory(\.$dataDirectory, in: $0) }
         let directory =
             commandLine.entries[NodeSettings.descriptor(\.$dataDirectory)]?.value.string ?? named
             ?? SettingsFile.dataDirectory
         self.saved = SavedSettings(dataDirectory: directory)
+        if !setsUpAnew { try self.saved.check() }
         self.record = self.saved.record
         self.savedRole = self.record.role ?? .single
         self.commandLine = commandLine
@@ -193,7 +195,7 @@ package struct ClusterConfiguration: Sendable {
     /// Sentences about the settings that have no effect.
     package var notes: [String] {
         let gates = self.settings[\.$featureGates]?.withoutEffect ?? []
-        return [self.saved.damage].compactMap(\.self) + self.fileNotes
+        return self.saved.notes + self.fileNotes
             + gates.map { "The feature gate \($0) has no effect in Martlet." }
     }
 

@@ -1,7 +1,7 @@
 internal import Linux
 package import NodeState
 package import Settings
-package import Supervision
+package import StateFiles
 
 /// The settings of a `LocalCluster`.
 package struct LocalNodesSection: NodeBoundSection {
@@ -79,7 +79,9 @@ extension ClusterOptions {
     }
 
     /// The file with the names of a local node's host, at which its API is published; nil for any other node.
-    package var hostNames: SavedLines? { self.hostDirectory.map(ClusterLayout.hostNames(in:)) }
+    package var hostNames: NodeStateFile<[String]>? {
+        self.hostDirectory.map { ClusterLayout(dataDirectory: $0, stateDirectory: self.stateDirectory).hostNames }
+    }
 
     /// The nodes that run in namespaces of this machine; nil if the machine is a node itself.
     package var localShape: LocalShape? {

@@ -7,6 +7,7 @@ internal import Linux
 internal import NodeConfiguration
 internal import NodeState
 internal import Settings
+internal import StateFiles
 internal import Supervision
 
 /// The files that a helper opens or changes for its process. All others stay closed to that process.
@@ -35,7 +36,7 @@ struct FileGrants {
         )
         self.log = layout.logFile
         self.directories = [Files.parent(layout.logFile)]
-        self.records = [ComponentRecord(prefix: layout.health, role: role).path, FindingRecord(layout, .start).path]
+        self.records = [layout.components(of: role).file.path, FindingRecord(layout, .start).file.path]
         guard role == .api else {
             self.trees = [layout.manifests]
             self.directories.append(layout.manifests)
@@ -46,11 +47,13 @@ struct FileGrants {
         // The process owns these directories, but not the files that root has put there since it started.
         self.trees = [layout.pki, layout.store]
         self.notes = [layout.lastBackup.path]
-        if let host = options.hostDirectory {
-            self.notes += ["\(host)/\(ClusterLayout.markerName)", ClusterLayout.hostNames(in: host).path]
+        if let host = options.hostDirectory, let names = options.hostNames {
+            self.notes += ["\(host)/\(ClusterLayout.markerName)", names.path]
         }
         self.records += StoreRecord(layout).outerPaths
-        self.records += [FindingRecord.Topic.predecessors, .kubeconfig, .syncs].map { FindingRecord(layout, $0).path }
+        self.records += [FindingRecord.Topic.predecessors, .kubeconfig, .syncs].map {
+            FindingRecord(layout, $0).file.path
+        }
         self.records += [layout.otherMembers.path, SpareKeys(directory: layout.pki).file.path]
         self.auditLog = options.auditLogPath
         if let auditLog { self.directories.append(Files.parent(auditLog)) }

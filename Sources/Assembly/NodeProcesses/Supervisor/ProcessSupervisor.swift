@@ -6,6 +6,7 @@ package import Logging
 package import NodeConfiguration
 internal import NodeState
 package import Reporting
+internal import StateFiles
 package import Supervision
 internal import Systemd
 
@@ -26,7 +27,7 @@ package final class ProcessSupervisor {
     private let processTable: ProcessTable
     private let network: NetworkFollower
     private let crashes: CrashDirectory
-    private let loopRecord: LoopRecord
+    private let loopRecord: NodeStateFile<[LoopHealth]>
     /// The versions of the processes' loops that the record has.
     private var recordedLoops: [Int] = []
     private let log: LogRotation
@@ -44,7 +45,7 @@ package final class ProcessSupervisor {
         self.roles = options.processes
         self.processTable = processTable
         self.crashes = CrashDirectory(path: layout.crashes)
-        self.loopRecord = LoopRecord(layout)
+        self.loopRecord = layout.loops
         self.log = log
         self.logger = logger.of("supervisor")
         self.schedule = ProcessSchedule(roles: self.roles, now: self.clock.steady())

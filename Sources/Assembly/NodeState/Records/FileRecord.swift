@@ -1,7 +1,10 @@
 internal import Identity
+internal import StateFiles
 
 /// A backup or a crash report, with its time in seconds since the epoch.
-package struct FileRecord: Codable, Sendable {
+package struct FileRecord: StateValue, Codable {
+    package static let version = 1
+
     package var time: Int64
     package var path: String
     package var summary: String?

@@ -1,7 +1,5 @@
-internal import FoundationEssentials
-internal import Linux
 package import Reporting
-internal import Supervision
+package import StateFiles
 
 /// The findings that a part of the node makes itself, in a file that `martlet status` reads.
 package struct FindingRecord: Sendable {
@@ -23,21 +21,18 @@ package struct FindingRecord: Sendable {
         package static var running: [Topic] { Self.allCases.filter { $0 != .start } }
     }
 
-    package let path: String
+    package let file: NodeStateFile<[Finding]>
 
     package init(_ layout: ClusterLayout, _ topic: Topic) {
         // A reboot repairs no backup, and the next attempt may take hours to fail. So that record is with the data.
-        self.path = topic == .backup ? "\(layout.lastBackup.path).json" : "\(layout.health).\(topic.rawValue).json"
+        self.file =
+            topic == .backup
+            ? layout.file("\(layout.lastBackup.path).json", formerly: .bare, .volatile) : layout.health(topic.rawValue)
     }
 
     /// The recorded findings; none if the record is missing or damaged.
-    package var findings: [Finding] {
-        (try? JSONDecoder().decode([Finding].self, from: Data(Files.read(self.path)))) ?? []
-    }
+    package var findings: [Finding] { self.file.readOrEmpty() }
 
     /// Replaces the findings. A full disk only leaves the record out of date, and is a finding of its own.
-    package func write(_ findings: [Finding]) {
-        guard findings != self.findings, let bytes = try? JSONEncoder().encode(findings) else { return }
-        try? Files.replace(self.path, with: Array(bytes), durable: false)
-    }
+    package func write(_ findings: [Finding]) { try? self.file.update(findings) }
 }

@@ -1,5 +1,6 @@
 internal import Linux
-package import Supervision
+internal import StateFiles
+internal import Supervision
 
 /// The record of what a node has made outside its own directories. Nothing else is ever replaced or removed there.
 /// Its calls block.
@@ -16,9 +17,22 @@ package struct HostPathRecord: Sendable {
         case network
     }
 
-    package let saved: SavedLines
+    /// The lines, each as its words. They are not stored as JSON, since the Debian package's `postrm` reads them.
+    struct Content: LinesValue {
+        static let version = 1
 
-    package init(saved: SavedLines) { self.saved = saved }
+        var entries: [[String]] = []
+
+        var lines: [String] { self.entries.map { $0.joined(separator: " ") } }
+
+        func encoded() -> [UInt8] { Array(self.lines.map { $0 + "\n" }.joined().utf8) }
+    }
+
+    let file: NodeStateFile<Content>
+
+    package init(_ layout: ClusterLayout) {
+        self.file = layout.file("\(layout.dataDirectory)/host-paths", formerly: .fields)
+    }
 
     /// True if the record has this entry.
     package func has(_ kind: Kind, _ path: String) -> Bool { self.entries(kind)[path] != nil }
@@ -26,14 +40,14 @@ package struct HostPathRecord: Sendable {
     /// Adds or replaces an entry.
     package func add(_ kind: Kind, _ path: String, details: [String] = []) throws {
         guard self.entries(kind)[path] != details else { return }
-        try self.saved.write(
-            self.lines(besides: kind, path) + [([kind.rawValue, path] + details).joined(separator: " ")]
-        )
+        try self.file.write(Content(entries: self.all(besides: kind, path) + [[kind.rawValue, path] + details]))
     }
 
     /// Removes an entry. This never fails, since a full disk must not keep a node from stopping, and an entry whose
     /// subject is gone does no harm.
-    package func forget(_ kind: Kind, _ path: String) { try? self.saved.write(self.lines(besides: kind, path)) }
+    package func forget(_ kind: Kind, _ path: String) {
+        if self.has(kind, path) { try? self.file.write(Content(entries: self.all(besides: kind, path))) }
+    }
 
     /// Creates a directory and those above it, as far as they are missing.
     package func makeDirectory(_ path: String, mode: UInt32 = 0o755) throws {
@@ -75,15 +89,22 @@ package struct HostPathRecord: Sendable {
     /// The details of the entries of one kind, by path.
     private func entries(_ kind: Kind) -> [String: [String]] {
         var entries: [String: [String]] = [:]
-        for words in self.saved.lines.map(Self.words) where words.count >= 2 && words[0] == kind.rawValue {
+        for words in self.all where words.count >= 2 && words[0] == kind.rawValue {
             entries[words[1]] = Array(words.dropFirst(2))
         }
         return entries
     }
 
-    private func lines(besides kind: Kind, _ path: String) -> [String] {
-        self.saved.lines.filter { !Self.words($0).starts(with: [kind.rawValue, path]) }
-    }
+    /// A damaged record has no entries, so that nothing is removed on its word.
+    private var all: [[String]] { (try? self.file.read())?.entries ?? [] }
 
-    private static func words(_ line: String) -> [String] { line.split(separator: " ").map(String.init) }
+    private func all(besides kind: Kind, _ path: String) -> [[String]] {
+        self.all.filter { !$0.starts(with: [kind.rawValue, path]) }
+    }
+}
+
+extension HostPathRecord.Content {
+    init(lines: [String]) { self.init(entries: lines.map { $0.parts(" ") }) }
+
+    init(decoding bytes: [UInt8]) { self.init(lines: String(decoding: bytes, as: UTF8.self).parts("\n")) }
 }

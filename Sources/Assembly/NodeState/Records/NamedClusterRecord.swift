@@ -1,7 +1,7 @@
-internal import Runtime
+package import StateFiles
 
 /// The facts about a named cluster (`martlet cluster`) that its nodes' settings do not have.
-package struct NamedClusterRecord: Codable, Sendable {
+package struct NamedClusterRecord: StateValue, Codable {
     /// A file or folder of the machine that the nodes have at another path.
     package struct HostMount: Codable, Hashable, Sendable {
         package var source: String
@@ -15,8 +15,7 @@ package struct NamedClusterRecord: Codable, Sendable {
         }
     }
 
-    /// The record's path inside the cluster's namespaces.
-    package static let path = ClusterLayout.privateNetworkDirectory + "/cluster.json"
+    package static let version = 1
 
     package var name: String
     /// The ports of the machine that were chosen for the cluster, and that no other cluster of its user gets.
@@ -26,7 +25,12 @@ package struct NamedClusterRecord: Codable, Sendable {
     package init(name: String) { self.name = name }
 
     /// The record of the cluster in whose namespaces this process is; nil outside of them. It reads the file.
-    package static var current: NamedClusterRecord? { try? JSONFile.read(Self.self, at: Self.path) }
+    package static var current: NamedClusterRecord? { try? Self.file(below: "").read() }
+
+    /// Returns the record's file in a cluster's directory. Programs of all versions read those of all clusters.
+    package static func file(below root: String) -> NodeStateFile<Self> {
+        NodeStateFile(shared: root + ClusterLayout.privateNetworkDirectory + "/cluster.json", .bare)
+    }
 
     /// The name of the cluster's context in a kubeconfig.
     package var context: String { Self.contextPrefix + self.name }

@@ -1,11 +1,11 @@
 package import Logging
 internal import Logs
 package import Reporting
-internal import Runtime
+internal import StateFiles
 internal import Supervision
 
 /// The ports of the host that lead to local nodes or into a `PrivateNetwork`, as recorded for the commands.
-package struct PublicationRecord: Codable, Equatable, Sendable {
+package struct PublicationRecord: StateValue, Codable, Equatable {
     /// One port.
     package struct Entry: Codable, Equatable, Sendable {
         package var mapping: PublishedPort
@@ -17,6 +17,8 @@ package struct PublicationRecord: Codable, Equatable, Sendable {
             self.failure = failure
         }
     }
+
+    package static let version = 1
 
     /// The `LocalCluster.shapeSettings` that the reconciler follows.
     package var flags: [String: String]
@@ -30,7 +32,7 @@ package struct PublicationRecord: Codable, Equatable, Sendable {
     /// Returns the record of the reconciler or the node that runs; nil if there is none.
     package static func read(_ layout: ClusterLayout) -> PublicationRecord? {
         guard ProcessLock.holder(path: layout.pidFile) != nil else { return nil }
-        return try? JSONFile.read(PublicationRecord.self, at: layout.publishedPorts)
+        return try? layout.publishedPorts.read()
     }
 
     /// Reports the outcome of one pass.

@@ -3,7 +3,7 @@ extension Finding {
     package enum Kind: String, Codable, CaseIterable, Sendable {
         // The machine
         case machineOff, preflight, diskFull, diskReadOnly, diskHung, diskSlow, diskMissing, diskStale, clockWrong
-        case addressLost
+        case addressLost, stateDamaged
         case cgroupMissing, sysctlOff, firewall, conntrackFull, mtu, rangeCollision, hostPathConflict, portUnpublished
 
         // The node

@@ -1,32 +1,45 @@
 internal import Core
 internal import Linux
+package import StateFiles
 
 /// The health of one process's components, in a file of the state directory. `martlet status` reads it, because workers
 /// have no `/readyz`, and because that of a control plane is gone when it is needed most.
 package struct ComponentRecord: Sendable {
-    package let path: String
+    /// One component.
+    package struct Entry: StateEntry {
+        package var name: String
+        /// The time since the epoch at which it was started; nil while it does not run.
+        package var startNanoseconds: Int64?
+        package var lastFailure: String?
 
-    package init(prefix: String, role: ProcessRole) { self.path = "\(prefix).\(role.rawValue)" }
+        package init(name: String, startNanoseconds: Int64?, lastFailure: String?) {
+            self.name = name
+            self.startNanoseconds = startNanoseconds
+            self.lastFailure = lastFailure
+        }
+    }
 
-    /// Writes one line for each component. A full disk only leaves the record out of date.
+    package let file: NodeStateFile<[Entry]>
+
+    package init(file: NodeStateFile<[Entry]>) { self.file = file }
+
+    /// Replaces the record. A full disk only leaves it out of date.
     /// - Parameter clock: the clock whose steady time the lives are in.
     func write(_ lives: [String: ComponentLife], clock: any WallClock) {
         let offset = clock.now() - clock.steady()
-        let lines = lives.map { name, life in
-            let start = life.startedAt.map { "\(($0 + offset).nanosecondsSinceEpoch)" } ?? ""
-            return "\(name)\t\(start)\t\((life.lastFailure ?? "").replacing("\n", with: " "))\n"
+        let entries = lives.map { name, life in
+            let start = life.startedAt.map { ($0 + offset).nanosecondsSinceEpoch }
+            return Entry(name: name, startNanoseconds: start, lastFailure: life.lastFailure)
         }
-        try? Files.replace(self.path, with: Array(lines.joined().utf8), durable: false)
+        try? self.file.write(entries)
     }
 
-    /// The components, each with its failure if it is unhealthy.
+    /// Returns the components, each with its failure if it is unhealthy; none if the record is missing or damaged.
     package func read(now: Instant) -> [ComponentHealth] {
-        SavedLines(path: self.path).lines.sorted().compactMap { line in
-            let fields = line.split(separator: "\t", maxSplits: 2, omittingEmptySubsequences: false).map(String.init)
-            guard fields.count == 3 else { return nil }
-            let start = Int64(fields[1]).map(Instant.init(nanosecondsSinceEpoch:))
-            let life = ComponentLife(startedAt: start, lastFailure: fields[2].isEmpty ? nil : fields[2])
-            return ComponentHealth(name: fields[0], failure: life.failure(now: now))
+        ((try? self.file.read()) ?? []).sorted { $0.name < $1.name }.map { entry in
+            let start = entry.startNanoseconds.map(Instant.init(nanosecondsSinceEpoch:))
+            let life = ComponentLife(startedAt: start, lastFailure: entry.lastFailure)
+            return ComponentHealth(name: entry.name, failure: life.failure(now: now))
         }
     }
 }

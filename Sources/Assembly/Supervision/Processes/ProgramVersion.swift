@@ -9,7 +9,7 @@ package enum ProgramVersion {
 
     /// The version of what a node keeps in its files and its store. Raise it when an earlier program would misread
     /// those: no node is then taken back to such a program.
-    package static let dataFormat = 1
+    package static let dataFormat = 2
 
     /// Martlet's own version, that of the Kubernetes API it serves, its data format, and the Git commit of its sources.
     package static var text: String {

@@ -106,7 +106,7 @@ private struct FirewallPasses {
     /// Does what Docker would have done, had it been the first to enable forwarding. That is done once, so that an
     /// administrator can undo it as on any other machine.
     private func handOverForwarding(_ snapshot: FirewallSnapshot) async throws {
-        let record = KernelSettingsRecord(path: ClusterLayout(self.options).kernelSettings)
+        let record = KernelSettingsRecord(ClusterLayout(self.options))
         guard snapshot.hasDocker(.ipv4), record.hadNoForwarding else { return }
         // Both `ip-forward` and `ip-forward-no-drop` tell Docker to leave the policy alone.
         if Files.line("/etc/docker/daemon.json")?.contains("\"ip-forward") != true,

@@ -98,7 +98,7 @@ extension IngressSection: NodeComponent {
     package func findings(_ options: ClusterOptions) -> [Finding] {
         guard self.enabled else { return [] }
         let remedy = "mctl get events -n default --field-selector reason=FailedToServeIngress"
-        return SavedLines(path: Self.haproxy(options).omissionsPath).lines.prefix(3).map {
+        return (Files.line(Self.haproxy(options).omissionsPath) ?? "").parts("\n").prefix(3).map {
             Finding(.ingress, "the ingress does not serve all routes", cause: $0, remedy: remedy)
         }
     }

@@ -25,7 +25,7 @@ extension NodeContext {
         configuration.shutdownSocket = self.layout.shutdownSocket
         // Workers reserve them too, so that it does not depend on its node whether a pod runs.
         configuration.reservedUserIDs = Set(ProcessRole.allCases.compactMap(\.userIDs).joined().map(Int64.init))
-        configuration.stuckPodsObserver = { try StuckPodRecord(self.layout).write($0) }
+        configuration.stuckPodsObserver = { try self.layout.stuckPods.update($0.map(StuckPod.init)) }
         for component in self.options.components { component.configure(&configuration, on: self) }
         let logger = self.logger.of("kubelet")
         async let _ = logger.attempt { try await self.showKubeletProcess() }

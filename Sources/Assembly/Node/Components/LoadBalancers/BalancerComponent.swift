@@ -52,7 +52,7 @@ extension BalancerSection: NodeComponent {
     /// Only a named cluster records any. Elsewhere, its tenants must not be able to open ports of the host.
     package func watchPublishedPorts(_ options: ClusterOptions) -> PortWatch {
         let record = ClusterLayout(options).balancerPorts
-        return { Set(record.lines.compactMap { Int($0) }) }
+        return { Set(record.readOrEmpty().compactMap { Int($0) }) }
     }
 
     /// Keeps the record of the TCP ports of the load balancers that have this node's address.
@@ -64,7 +64,7 @@ extension BalancerSection: NodeComponent {
                 $0.status.loadBalancer.ingress.contains { $0.ip == node.options.nodeAddress }
             }
             let ports = own.flatMap(\.spec.ports).filter { $0.protocol == .tcp }.map { "\($0.port)" }
-            try node.layout.balancerPorts.write(ports.sorted())
+            try node.layout.balancerPorts.update(ports.sorted())
         }
     }
 

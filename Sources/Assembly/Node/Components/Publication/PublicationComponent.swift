@@ -1,9 +1,10 @@
+internal import Blocking
 internal import Core
 package import NodeConfiguration
 internal import NodeState
 package import Reporting
-internal import Runtime
 internal import Settings
+internal import StateFiles
 internal import Supervision
 
 /// A node in a `PrivateNetwork` publishes its ports itself. Those of local nodes are published by their host.
@@ -30,7 +31,7 @@ extension LocalNodesSection: NodeComponent {
             PublicationRecord.log(entries, to: logger)
             if entries != recorded {
                 let record = PublicationRecord(flags: [:], entries: entries)
-                try JSONFile.write(record, to: node.layout.publishedPorts, durable: false)
+                try node.layout.publishedPorts.write(record)
                 recorded = entries
             }
             if node.clock.steady() < endOfHurry {

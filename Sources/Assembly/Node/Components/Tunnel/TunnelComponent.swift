@@ -54,7 +54,7 @@ extension TunnelSection: NodeComponent {
         try await withThrowingDiscardingTaskGroup { group in
             var stops: [String: AsyncStream<Never>.Continuation] = [:]
             while true {
-                let servers = node.layout.apiServers.lines
+                let servers = node.layout.apiServers.readOrEmpty()
                 for former in stops.keys where !servers.contains(former) { stops.removeValue(forKey: former)?.finish() }
                 for text in servers where stops[text] == nil {
                     guard let server = ControlPlaneEndpoint(argument: text), let address = IPAddress(server.host) else {
