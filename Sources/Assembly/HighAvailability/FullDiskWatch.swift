@@ -51,7 +51,6 @@ package struct FullDiskWatch: Sendable {
     private func withdraw(from store: EtcdStore) async throws {
         // Control planes that are dead or full themselves have no lease, and must not be made the leader.
         let serving = try await ServerLeases(store: store, address: self.options.advertisedAddress).withdraw()
-        // The lease of an earlier version has no name, and could be any member's.
-        await self.member.resign { heir in serving.contains { $0.nodeName == heir.name || $0.nodeName == nil } }
+        await self.member.resign { heir in serving.contains { $0.nodeName == heir.name } }
     }
 }

@@ -129,7 +129,7 @@ struct SettingTests {
     @Test(arguments: [
         ("--skip-phases=addon", "addon/coredns,addon/kube-proxy"), ("--ignore-preflight-errors=Swap", "swap"),
         ("--audit-log-path=", "/dev/null"),
-        ("--feature-gates=HPAScaleToZero=true,InPlacePodVerticalScalingAllocatedStatus=true", "HPAScaleToZero=true"),
+        ("--feature-gates=HPAScaleToZero=true", "HPAScaleToZero=true"),
     ])
     func equalValuesAreSavedAlike(line: String, saved: String) throws {
         let document = try NodeDocument(arguments: line)

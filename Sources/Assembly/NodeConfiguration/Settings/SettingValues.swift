@@ -75,9 +75,7 @@ extension FeatureGates: SettingValue {
     package static var form: SettingForm { [String: Bool].form }
 
     package init(json: JSONValue) throws(InvalidSetting) {
-        var choices = try [String: Bool](json: json)
-        // Kubernetes has removed this gate, but a node of commit a4c1fb85 may have saved it.
-        choices["InPlacePodVerticalScalingAllocatedStatus"] = nil
+        let choices = try [String: Bool](json: json)
         do throws(ParsingError) {
             try self.init(parsing: choices.flagText)
         } catch {

@@ -8,7 +8,7 @@ internal import NodeConfiguration
 enum IngressObjects {
     private static let controllerRole = "martlet:ingress-controller"
     private static let candidateRole = "martlet:ingress-candidate"
-    /// Marks the bindings of the releases in which not every node serves by default.
+    /// Without it, a control plane of commit 9ba33f83 may trust all workers with traffic.
     private static let choiceAnnotation = "martlet.io/chooses-nodes"
 
     static func all(for settings: IngressSettings) -> [DesiredObject] {
@@ -66,39 +66,13 @@ enum IngressObjects {
         .Subject]
     {
         guard settings.nodes != [.everything] else { return [.nodes] }
-        let hasNewLabels =
-            settings.nodes == IngressSection.defaultNodes ? try await Self.trustFormerNodes(reconciler) : false
-        // The caches would not have those labels yet.
         let nodes =
-            if let informers = reconciler.informers, !hasNewLabels {
+            if let informers = reconciler.informers {
                 try informers.nodes(chosenBy: settings).flatMap { $0.list() }
             } else {
                 try await reconciler.client.list(CoreV1.Node.self).items.filter(settings.chooses)
             }
         return Set(nodes.map(\.metadata.name)).sorted().map { RBACV1.Subject(kind: "User", name: "system:node:\($0)") }
-    }
-
-    /// Trusts the workers with traffic if an earlier release has let them all serve, so that an upgrade takes no
-    /// address out of service. It happens once, since the binding is marked afterwards.
-    /// - Returns: true if it has done so.
-    private static func trustFormerNodes(_ reconciler: ObjectReconciler) async throws -> Bool {
-        let client = reconciler.client
-        let key = ObjectKey(namespace: PublishedTable.namespace, name: IngressNames.proxyRole)
-        func isFormer(_ binding: RBACV1.RoleBinding) -> Bool {
-            binding.subjects.contains(.nodes) && binding.metadata.annotations[Self.choiceAnnotation] == nil
-                && !DesiredObject.isTakenOver(binding)
-        }
-        let cache = try reconciler.cache(of: RBACV1.RoleBinding.self, key, scope: .namespace)
-        guard cache?.get(key).map(isFormer) != false else { return false }
-        do {
-            guard isFormer(try await client.get(namespace: key.namespace, name: key.name)) else { return false }
-        } catch let error as StatusError where error.isNotFound {
-            return false
-        }
-        for node in try await client.list(CoreV1.Node.self).items where NodeTrust(of: node) == .untrusted {
-            try await client.mark(node: node.metadata.name, labels: [NodeTrust.label: NodeTrust.trafficValue])
-        }
-        return true
     }
 }
 
