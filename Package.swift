@@ -522,7 +522,7 @@ let package = Package(
             "CommandLineTool",
             [
                 "Core", "Documents", "CEL", "Wire", "KubernetesAPI", "APIRules", "Linux", "Signals", "Identity",
-                "Transport", "Archives", "KubernetesClient", "Ingress", "Dashboard", nio, arguments, logging,
+                "Transport", "Archives", "KubernetesClient", "Dashboard", nio, arguments, logging,
                 "Blocking", "ClientSession", "History", "Why",
             ]
         ),
