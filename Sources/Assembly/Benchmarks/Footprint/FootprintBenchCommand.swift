@@ -44,7 +44,11 @@ struct FootprintBenchCommand: AsyncParsableCommand {
                     let meter = ProcessMeter.node(supervisor: cluster.pid)
                     try await measure("start") { [.time("node Ready", ready)] }
                     try await measure("idle") { try await self.idleCosts(meter) }
-                    try await measure("writes") { try await self.writes.of(meter) }
+                    try await measure("writes") {
+                        // A cluster that has just started is not idle yet.
+                        if !rows.contains("idle") { try await Task.sleep(for: .seconds(self.idleSeconds)) }
+                        return try await self.writes.of(meter)
+                    }
                 }
                 try await measure("cgroup-drivers") { try await self.podStarts(by: program) }
             }
