@@ -159,7 +159,7 @@ struct DashboardHandlerTests {
     /// Some builds have the modules and styles as they are written, and others have them joined.
     @Test func everyFileThatThePageLoadsIsServed() async throws {
         try await Self.run { browser in
-            let reference = /(?:href=|src=|@import |url\(|^import |^import [^;]* from )["']([\w.\/-]+)["']/
+            let reference = /(?:href=|src=|@import |url\(|import\(|^import |^import [^;]* from )["']([\w.\/-]+)["']/
                 .anchorsMatchLineEndings()
             var waiting = ["/index.html"]
             var seen = Set(waiting)

@@ -10,7 +10,7 @@ web=$(dirname "$0")/../../Sources/Components/Dashboard/Web
 $M up --detach --sample $F
 
 "${M%/*}/mctl" dashboard --no-browser > $D/dashboard &
-until grep -q code $D/dashboard; do kill -0 $! && sleep 0.1 || exit; done
+until grep -qs code $D/dashboard; do kill -0 $! && sleep 0.1 || exit; done
 { read -r url; read -r code; } < <(awk '{ print $NF }' $D/dashboard)
 browse() { curl -fsS --noproxy '*' --cookie $D/cookies --cookie-jar $D/cookies "$url$1" "${@:2}"; }
 
