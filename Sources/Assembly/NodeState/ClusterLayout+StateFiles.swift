@@ -110,6 +110,7 @@ extension ClusterLayout {
             self.userKubeconfigs.finding(so: "a reset leaves the cluster's context in the users' kubeconfigs"),
             self.journalUnit.finding(so: "the node's log may not be found in the journal"),
             self.hostNames.finding(so: "the certificates of local nodes lack the host's names"),
+            self.pendingKeys.finding(so: "the flags of an interrupted start must be given again"),
             self.lastBackup.finding(so: "the last backup is not known"),
             HostPathRecord(self).file.finding(so: "the node's files and mounts outside its directories stay there"),
             self.kernelSettings.finding(so: "the kernel's settings are not restored"),

@@ -1,5 +1,6 @@
 import Foundation
 import Logging
+import StateFiles
 import TestPaths
 import Testing
 

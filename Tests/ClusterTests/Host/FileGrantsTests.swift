@@ -1,4 +1,5 @@
 import Linux
+import StateFiles
 import Testing
 
 @testable import NodeConfiguration

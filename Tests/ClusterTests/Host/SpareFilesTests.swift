@@ -1,12 +1,14 @@
 import Foundation
 import Linux
 import Logging
+import StateFiles
 import Testing
 
 @testable import ClusterPKI
 @testable import Node
 @testable import NodeConfiguration
 @testable import NodeState
+@testable import Reporting
 @testable import Supervision
 
 /// The copies from which a node's keys and settings are restored.

@@ -1,11 +1,18 @@
 import Crypto
 import Foundation
 import Linux
+import Settings
 import StateFiles
+import Synchronization
 import Testing
 
+@testable import DesiredObjects
+@testable import HighAvailability
+@testable import Node
 @testable import NodeConfiguration
 @testable import NodeState
+@testable import Reporting
+@testable import Supervision
 
 /// A recorded sample of each state file in both data formats.
 struct StateFileTests {
@@ -67,6 +74,8 @@ struct StateFileTests {
 
         try Files.remove(file.path)
         try Files.write([], to: data + "/node-flags")
+        StateWriting.knownFormats.withLock { $0[data] = nil }
+        defer { StateWriting.knownFormats.withLock { $0[data] = nil } }
         try makeFile().write(value)
         #expect(try text().parts("\n") == former.parts("\n"), sourceLocation: sourceLocation)
         try Files.remove(makeFile().path)
@@ -189,5 +198,14 @@ struct StateFileTests {
         try self.layout.settings.write(self.options.record)
         #expect(try Files.names(in: data) == ["node-flags", "node-flags.spare"])
         #expect(self.layout.settings.record == self.options.record)
+        #expect(ClusterLayout.hasFormerFormat(data + "/nodes/node-2"), "a local node that is added follows its host")
+    }
+
+    @Test func aDirectoryWithOnlyTheFenceHasTheNewFormat() throws {
+        let data = self.layout.dataDirectory
+        try self.layout.settings.write(self.options.record)
+        for name in ["node-settings", "node-settings.spare"] { try Files.remove("\(data)/\(name)") }
+        #expect(!ClusterLayout.hasFormerFormat(data))
+        #expect(!self.layout.settings.isBlank)
     }
 }

@@ -7,6 +7,7 @@ import KubernetesAPI
 import KubernetesClient
 import Linux
 import Logging
+import StateFiles
 import Store
 import TestSupport
 import Testing

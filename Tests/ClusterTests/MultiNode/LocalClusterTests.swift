@@ -4,6 +4,7 @@ import Foundation
 import Identity
 import Linux
 import Settings
+import StateFiles
 import Testing
 
 @testable import DesiredObjects

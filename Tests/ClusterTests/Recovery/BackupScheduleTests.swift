@@ -1,6 +1,7 @@
 import Core
 import Linux
 import Logging
+import StateFiles
 import TestSupport
 import Testing
 

@@ -1,5 +1,6 @@
 import Core
 import Linux
+import StateFiles
 import Testing
 
 @testable import HighAvailability

@@ -25,7 +25,8 @@ struct SuggestedCommandTests {
             let words = try ClusterChoice(command.arguments(for: cluster) + rest).words
             #expect(throws: Never.self, "\(words)") {
                 // The parser answers a command that lacks its subcommand with the help, which is no error.
-                #expect(type(of: try MartletCommand.parseAsRoot(words)).configuration.subcommands.isEmpty, "\(words)")
+                let parsed = try MartletCommand.parseAsRoot(words)
+                #expect(type(of: parsed).configuration.subcommands.isEmpty, "\(words)")
             }
         }
     }

@@ -168,6 +168,9 @@ package struct ClusterTeardown {
     /// Removes this node's member from the store, as `kubeadm reset` does, so that the quorum does not count it.
     /// - Parameter force: go on if the member cannot be removed.
     package func leaveStore(force: Bool) async throws {
+        if let installed, !force {
+            try ClusterLayout(installed).otherMembers.check(so: "this node may stay a member of the store")
+        }
         guard let options = self.installed, let membership = try? StoreMembership(options, logger: self.logger),
             !membership.others.isEmpty
         else { return }

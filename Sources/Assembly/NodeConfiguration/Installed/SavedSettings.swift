@@ -30,9 +30,6 @@ package struct SavedSettings: Sendable {
         }
     }
 
-    /// A program of data format 1 refuses the first flag. If it found no settings, it would start a new cluster here.
-    private static let fence = "--data-format=2\n--role=single\n"
-
     private let dataDirectory: String
 
     package init(dataDirectory: String) { self.dataDirectory = dataDirectory }
@@ -53,18 +50,39 @@ package struct SavedSettings: Sendable {
         NodeStateFile(self.path + ".applied", of: self.dataDirectory, formerly: .fields)
     }
 
-    private var sound: NodeRecord? { (try? self.file.read()) ?? (try? self.spare.read()) }
+    private var copy: NodeRecord? { (try? self.file.read()) ?? (try? self.spare.read()) }
+
+    /// The reason why neither the file nor its spare can be used; nil if one can, or if there are none.
+    private var damage: String? {
+        guard self.copy == nil else { return nil }
+        // In a directory that this user may not enter, there are no files to be seen.
+        for file in [self.file, self.spare] where Files.kind(of: file.path) != nil {
+            do { _ = try file.read() } catch { return "\(error)" }
+        }
+        return ClusterLayout.hasFence(self.dataDirectory) ? "\(self.file.path) is missing" : nil
+    }
+
+    /// The settings of the last start, which stand in when both copies are damaged or lost.
+    private var lastStart: NodeRecord? {
+        guard self.damage != nil else { return nil }
+        let marker = try? DirectoryMarker.file(in: self.dataDirectory, of: self.dataDirectory).read()
+        return marker.flatMap { $0.record.isEmpty ? nil : $0.record }
+    }
+
+    private var sound: NodeRecord? { self.copy ?? self.lastStart }
 
     /// The saved settings; none on a machine that has not been a node, and none if `check` throws.
     package var record: NodeRecord { self.sound ?? NodeRecord() }
 
-    /// Throws if the machine has had settings of which no copy can be used.
+    /// Throws if the machine has had settings of which nothing can be used.
     package func check() throws {
-        guard self.sound == nil, let damage = self.file.damage ?? self.spare.damage else { return }
+        guard self.sound == nil, let damage = self.damage else { return }
         let names = [ClusterLayout.settingsName, ClusterLayout.formerSettingsName].map { "\($0)*" }
+        // Without those files, a service that tries again would start the node as a new cluster.
         let remedy =
-            "restore a backup or join the cluster again; or move \(names.joined(separator: " and ")) out of that "
-            + "directory, and repeat the command that has set the node up, with all its flags"
+            "restore a backup or join the cluster again, with this machine's own flags; or stop the node and its "
+            + "service, move \(names.joined(separator: " and ")) out of that directory, and repeat the command that "
+            + "has set the node up, with all its flags"
         let what = "the saved settings in \(self.dataDirectory) cannot be used, nor can their copy"
         throw BootstrapError(.file, Finding(.stateDamaged, what, cause: damage, remedy: remedy))
     }
@@ -77,21 +95,27 @@ package struct SavedSettings: Sendable {
 
     /// A sentence for each file that is lost or damaged, and that a start can do without.
     var notes: [String] {
-        let usesCopy = (try? self.file.read()) == nil && self.sound != nil
+        let usesCopy = (try? self.file.read()) == nil && self.copy != nil
         let copy = usesCopy ? "\(self.file.path) is missing, damaged or was edited, so its copy is used." : nil
+        let lastStart = self.lastStart.map { _ in
+            "\(self.file.path) and its copy are lost, so the node keeps the settings and the address of its last start."
+        }
         let applied = self.applied.damage.map {
             "\($0), so the configuration file overrides earlier flags, and one of your own needs --config again."
         }
-        return [copy, applied].compactMap(\.self)
+        return [copy, lastStart, applied].compactMap(\.self)
     }
 
     package var appliedFile: AppliedFile { (try? self.applied.read()) ?? AppliedFile() }
 
     package func write(_ record: NodeRecord) throws {
         guard !record.isEmpty || Files.exists(self.file.path) else { return }
+        // The fence comes first, so that no interruption leaves settings without it.
+        if self.path != self.formerPath, !ClusterLayout.hasFence(self.dataDirectory) {
+            try Files.makeDirectories(self.dataDirectory)
+            try Files.replace(self.formerPath, with: ClusterLayout.fence)
+        }
         for file in [self.file, self.spare] { try file.write(record) }
-        guard self.path != self.formerPath, (try? Files.read(self.formerPath)) != Array(Self.fence.utf8) else { return }
-        try Files.replace(self.formerPath, with: Array(Self.fence.utf8))
     }
 
     package func write(_ file: AppliedFile) throws {

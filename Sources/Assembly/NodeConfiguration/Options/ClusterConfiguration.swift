@@ -42,7 +42,11 @@ package struct ClusterConfiguration: Sendable {
             commandLine.entries[NodeSettings.descriptor(\.$dataDirectory)]?.value.string ?? named
             ?? SettingsFile.dataDirectory
         self.saved = SavedSettings(dataDirectory: directory)
-        if !setsUpAnew { try self.saved.check() }
+        do {
+            try self.saved.check()
+        } catch  where setsUpAnew {
+            Console(standardError: true).warning("the settings in \(directory) are lost, so only those given apply.")
+        }
         self.record = self.saved.record
         self.savedRole = self.record.role ?? .single
         self.commandLine = commandLine

@@ -19,23 +19,37 @@ package protocol LinesValue: StateValue {
 }
 
 extension ClusterLayout {
-    /// True for the data directory of a node that a program of data format 1 has set up.
+    /// The content of `node-flags` in data format 2. A program of format 1 refuses the first flag. If it found no
+    /// settings, it would start a new cluster.
+    package static let fence = Array("--data-format=2\n--role=single\n".utf8)
+
+    /// True if a data directory has the `fence`.
+    package static func hasFence(_ directory: String) -> Bool {
+        (try? Files.read("\(directory)/\(Self.formerSettingsName)")) == Self.fence
+    }
+
+    /// True for the data directory of a node that a program of data format 1 has set up, and for a new local node of
+    /// such a host, which that program must be able to start with the others.
     package static func hasFormerFormat(_ directory: String) -> Bool {
         func hasSettings(_ name: String) -> Bool {
             Files.exists("\(directory)/\(name)") || Files.exists("\(directory)/\(name).spare")
         }
-        return !hasSettings(Self.settingsName) && hasSettings(Self.formerSettingsName)
+        if hasSettings(Self.settingsName) { return false }
+        if hasSettings(Self.formerSettingsName) { return !Self.hasFence(directory) }
+        let nodes = Files.parent(directory)
+        return nodes.hasSuffix("/nodes") && Self.hasFormerFormat(Files.parent(nodes))
     }
 }
 
 extension FormerFormat {
-    /// Returns a format of lines. One that lacks its end, or begins like a header, has been cut short.
+    /// Returns a format of lines. One that lacks its end, or has the remains of a header, is damaged.
     package static func lines(
         decode: @escaping @Sendable ([String]) -> Value?,
         encode: @escaping @Sendable (Value) -> [String]
     ) -> Self {
         Self { text in
-            guard text.isEmpty || text.hasSuffix("\n"), !text.hasPrefix("#"), !text.contains("\0") else { return nil }
+            let hasHeader = text.hasPrefix("#") || text.contains(" martlet-state ")
+            guard text.isEmpty || text.hasSuffix("\n"), !hasHeader, !text.contains("\0") else { return nil }
             return decode(text.parts("\n"))
         } encode: { value in
             encode(value).map { $0 + "\n" }.joined()

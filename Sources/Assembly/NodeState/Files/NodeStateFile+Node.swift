@@ -2,6 +2,7 @@ internal import Identity
 internal import Linux
 package import Reporting
 package import StateFiles
+internal import Synchronization
 
 /// The way in which a state file is replaced.
 package enum StateWriting: Sendable {
@@ -11,6 +12,18 @@ package enum StateWriting: Sendable {
     case volatile
     /// The file's content is synced, and no link is followed that another user has planted in its directory.
     case guarded
+
+    /// The answers of `hasFormerFormat` so far, by data directory.
+    static let knownFormats = Mutex<[String: Bool]>([:])
+
+    /// Volatile files report on a data disk that hangs, so their writers ask it only once. The format of a directory
+    /// does not change while its node runs.
+    fileprivate func hasFormerFormat(_ directory: String) -> Bool {
+        guard self == .volatile else { return ClusterLayout.hasFormerFormat(directory) }
+        let isFormer = Self.knownFormats.withLock { $0[directory] } ?? ClusterLayout.hasFormerFormat(directory)
+        Self.knownFormats.withLock { $0[directory] = isFormer }
+        return isFormer
+    }
 
     /// Leaves a file alone that has these bytes, so that a node is idle, and starts on a full or read-only disk.
     fileprivate func replace(_ path: String, with bytes: [UInt8]) throws {
@@ -39,7 +52,7 @@ extension NodeStateFile {
         _ writing: StateWriting = .durable
     ) {
         var format = format
-        format.isInUse = { ClusterLayout.hasFormerFormat(dataDirectory) }
+        format.isInUse = { writing.hasFormerFormat(dataDirectory) }
         self.init(shared: path, format, writing)
     }
 
