@@ -76,7 +76,7 @@ ARCHITECTURES ?= amd64 arm64
 
 PACKAGES := libnghttp2-dev libprotobuf-c-dev protobuf-c-compiler protobuf-compiler libprotobuf-dev liblmdb-dev \
     libarchive-dev libcrypt-dev zlib1g-dev libzstd-dev libyaml-dev libsystemd-dev libtomlplusplus-dev libjemalloc2 \
-    pkg-config python3 busybox-static
+    pkg-config python3 busybox-static xz-utils
 # A node runs these.
 PACKAGES += crun runc containernetworking-plugins nftables iptables iproute2 haproxy ca-certificates tzdata \
     slirp4netns uidmap
@@ -437,7 +437,7 @@ endef
 PEERS := age conntrack etcd-client etcd-server containerd skopeo docker-registry curl jq procps python3-websockets \
     python3-dnspython wrk wireguard-go wireguard-tools apparmor openssl python3-venv shellcheck lua-check dbus-daemon \
     tinyproxy-bin chromium-headless-shell chromium-driver python3-selenium fonts-inter e2fsprogs binutils patchelf \
-    zstd xz-utils strace python3-h2
+    zstd strace python3-h2
 
 peers: deps
 	$(call install,$(PEERS))

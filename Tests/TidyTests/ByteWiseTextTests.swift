@@ -27,9 +27,7 @@ struct ByteWiseTextTests {
     /// For a module that make's debug build optimizes, it also writes an object file in which nothing is inlined.
     private static func objectFile(of file: SourceTree.File) -> String {
         let folder = "\(Repository.build.path)/\(file.target).build"
-        // A plain `swift test` does not update the file that an earlier make has left.
-        let isPlainRun = ProcessInfo.processInfo.environment["MARTLET_TEST_HARNESS"] == nil
-        let isOptimized = !isPlainRun && FileManager.default.fileExists(atPath: "\(folder)/unoptimized.o")
+        let isOptimized = FileManager.default.fileExists(atPath: "\(folder)/unoptimized.o")
         return "\(folder)/\(isOptimized ? "unoptimized" : URL(filePath: file.path).lastPathComponent).o"
     }
 

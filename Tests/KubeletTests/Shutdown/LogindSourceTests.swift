@@ -7,6 +7,7 @@ import Testing
 @testable import Kubelet
 
 /// The kubelet's dealings with systemd-logind, over a real bus on which the test speaks in its place.
+@Suite(.needs("/usr/bin/dbus-daemon"))
 struct LogindSourceTests {
     private let logind = FakeLogind()
 
