@@ -25,7 +25,9 @@ extension ClusterLayout {
 
     /// True if a data directory has the `fence`.
     package static func hasFence(_ directory: String) -> Bool {
-        (try? Files.read("\(directory)/\(Self.formerSettingsName)")) == Self.fence
+        let path = "\(directory)/\(Self.formerSettingsName)"
+        // A process without root may not read settings, and its helper would log each attempt.
+        return (try? FileStatus(path))?.size == Int64(Self.fence.count) && (try? Files.read(path)) == Self.fence
     }
 
     /// True for the data directory of a node that a program of data format 1 has set up, and for a new local node of
