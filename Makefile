@@ -230,8 +230,8 @@ check/library: test-deps build ## The example operator as another package, on Ma
 	Tests/Release/library.sh build '$(LIBRARY_FOLDER)'
 	$(WITH_TOOLS) Tests/Release/library.sh run '$(LIBRARY_FOLDER)' $(CURRENT_PROGRAM) $(KUBERNETES)
 
-check/webhooks: build ## An operator's webhooks with cert-manager; OPERATOR=FILE, CERT_MANAGER=DIRECTORY.
-	$(SUDO) env MARTLET=$$(realpath $$(dirname $(CURRENT_PROGRAM))) OPERATOR='$(OPERATOR)' \
+check/webhooks: test-deps build ## An operator's webhooks with cert-manager; OPERATOR=FILE, CERT_MANAGER=DIRECTORY.
+	$(WITH_TOOLS) MARTLET=$$(realpath $$(dirname $(CURRENT_PROGRAM))) OPERATOR='$(OPERATOR)' \
 	    CERT_MANAGER='$(CERT_MANAGER)' Tests/Release/webhooks.sh
 
 check/small-machine: test-deps release ## Real CRDs, 20 Helm releases and 30 pods in 256 MB; CRDS=DIRECTORY.
@@ -341,11 +341,12 @@ compare/openapi: ## The running cluster's API, beside that of a Kubernetes relea
 # --- make bench: Sources/Guide.docc/Benchmarks.md explains the rows. KUBERNETES is a directory with its programs.
 
 BENCH := $(RELEASE)/martlet-bench
-# All but scale, soak and pause take these. FLAGS sets sizes, which martlet-bench lists with --help.
+# All but scale, soak and pause take these, and KUBERNETES where their line names it.
+# FLAGS sets sizes, which martlet-bench lists with --help.
 COMPARISON = $(call option,--kubernetes-programs,KUBERNETES) $(call option,--former,FORMER) \
     $(call option,--rounds,ROUNDS) $(call option,--rows,ROWS) --results .build/bench-$(@F).tsv $(FLAGS)
 SCRIPT_VARIABLES := QUICK NODES KUBE_PROXY COREDNS ENVTEST CLIENT_GO
-SCRIPT = $(WITH_TOOLS) $(foreach name,$(SCRIPT_VARIABLES),$(name)='$($(name))') $(BENCH) $(@F) $(COMPARISON)
+BENCH_SCRIPT = $(WITH_TOOLS) $(foreach name,$(SCRIPT_VARIABLES),$(name)='$($(name))') $(BENCH) $(@F) $(COMPARISON)
 
 # These programs are not packaged.
 $(BENCH) $(RELEASE)/informer-bench $(RELEASE)/WebsiteOperator: release
@@ -379,33 +380,33 @@ bench/pause: $(BENCH) ## A cluster that is stopped for PAUSE=10 minutes, and sta
 
 bench/cli: test-deps $(BENCH) ## mctl beside kubectl, and the dashboard; QUICK=1.
 	$(call install,time)
-	$(SCRIPT)
+	$(BENCH_SCRIPT)
 
-bench/client: peers $(BENCH) $(RELEASE)/informer-bench $(RELEASE)/WebsiteOperator ## An informer and an operator; KUBERNETES, CLIENT_GO=FILE, QUICK=1.
-	$(SCRIPT)
+bench/client: peers $(BENCH) $(RELEASE)/informer-bench $(RELEASE)/WebsiteOperator ## An informer and an operator; KUBERNETES (required), CLIENT_GO=FILE, QUICK=1.
+	$(BENCH_SCRIPT)
 
 bench/cluster: peers $(BENCH) ## Joining NODES at once, the pod network, and failovers.
 	$(call install,iperf3 iputils-ping)
-	$(SCRIPT)
+	$(BENCH_SCRIPT)
 
 bench/tunnel: peers $(BENCH) ## Exec and logs behind NAT, and the pause after a new address.
-	$(SCRIPT)
+	$(BENCH_SCRIPT)
 
 bench/develop: peers $(BENCH) ## Named clusters, their copies and envtest; KUBERNETES, ENVTEST=FILE.
-	$(SCRIPT)
+	$(BENCH_SCRIPT)
 
 bench/network: peers $(BENCH) ## Services, policies, DNS, ingress and waking; KUBE_PROXY=FILE, COREDNS=FILE, ROWS, QUICK=1.
 	$(call install,dnsperf dnsmasq-base)
-	$(SCRIPT)
+	$(BENCH_SCRIPT)
 
 bench/scrape: peers $(BENCH) ## A scrape of a node with 100 pods; KUBERNETES.
-	$(SCRIPT)
+	$(BENCH_SCRIPT)
 
 bench/tls: peers $(BENCH) ## Idle memory, a TLS connection and a webhook call; FORMER=FILE.
-	$(SCRIPT)
+	$(BENCH_SCRIPT)
 
 bench/restore: peers $(BENCH) ## A restore of 1 GiB, and a worker's time to follow; KUBERNETES, QUICK=1.
-	$(SCRIPT)
+	$(BENCH_SCRIPT)
 
 HOT_SYMBOLS := Sources/Packaging/hot-symbols.gz
 
