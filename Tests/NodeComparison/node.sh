@@ -91,4 +91,4 @@ hang_share() {
     } 9<> /dev/fuse
 }
 
-repair_share() { umount -c -l /mnt/share && kill $share_holder; }
+mend_share() { umount -c -l /mnt/share && kill $share_holder; }

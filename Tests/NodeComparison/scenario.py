@@ -30,7 +30,7 @@ OUTAGES = [
     Outage("the kubelet restarts", commands={"fault": "restart_kubelet"}),
     Outage("the API server is away", "api", {"fault": "block_api_server", "recovery": "unblock_api_server"}),
     Outage("the registry is away", "registry", {"fault": "stop_registry", "recovery": "start_registry"}),
-    Outage("a share hangs", "share", {"start": "hang_share", "recovery": "repair_share"}),
+    Outage("a share hangs", "share", {"start": "hang_share", "recovery": "mend_share"}),
     Outage("the CSI driver is away", "driver", {"fault": "stop_driver", "release": "start_driver"}),
 ]
 
@@ -52,17 +52,17 @@ class Scenario:
         self.objects = {value["kind"]: {**value, "metadata": {"name": self.name}} for value in generated.objects}
         self.containers = self.spec["initContainers"] + self.spec["containers"]
         self.victim = dice.choice([each for each in self.containers if "init" not in each["name"]])
-        self.blocker = dice.choice([None] * 12 + [*BLOCKERS])
-        # Half of the pods that meet a blocker are deleted while they still wait.
-        self.change = dice.choice(["nothing", "blocker goes"] if self.blocker else [*CHANGES][2:])
+        self.obstacle = dice.choice([None] * 12 + [*OBSTACLES])
+        # Half of the pods that meet an obstacle are deleted while they still wait.
+        self.change = dice.choice(["nothing", "obstacle goes"] if self.obstacle else [*CHANGES][2:])
         self.fault = dice.choice([name for name in FAULTS if self.can_suffer(name)])
         if self.change == "image changes":
             self.victim |= {"image": IMAGE, "imagePullPolicy": "IfNotPresent"}
         self.deletion = {"propagationPolicy": dice.choice(["Background", "Foreground", "Orphan"])}
         self.deletion |= dice.choice([{}, {}, {"gracePeriodSeconds": 5}])
-        if self.blocker == "image is missing":
+        if self.obstacle == "image is missing":
             self.victim |= {"image": "martlet.local/absent:1", "imagePullPolicy": dice.choice(["Never", "IfNotPresent"])}
-        if self.blocker == "command is missing":
+        if self.obstacle == "command is missing":
             self.victim |= {"command": ["/bin/absent"], "restartPolicy": None}
             # A sidecar has become an ordinary init container.
             if self.victim in self.spec["initContainers"]:
@@ -77,7 +77,7 @@ class Scenario:
 
     def __str__(self):
         deletion = " ".join(map(str, self.deletion.values()))
-        facts = [self.blocker, self.change, f"{self.victim['name']}: {self.fault}", outage_of(self.seed).name, deletion]
+        facts = [self.obstacle, self.change, f"{self.victim['name']}: {self.fault}", outage_of(self.seed).name, deletion]
         return f"seed {self.seed} ({'; '.join(filter(None, facts))})"
 
     def fingerprint(self):
@@ -86,7 +86,7 @@ class Scenario:
 
     def is_healing(self, step):
         """True if the step removes what the pod may have been waiting for."""
-        return step == "recovery" or (step == "change" and self.change == "blocker goes")
+        return step == "recovery" or (step == "change" and self.change == "obstacle goes")
 
     def path(self, kind="Pod"):
         return path_of(kind, self.namespace, self.name)
@@ -99,7 +99,7 @@ class Scenario:
         return node.file(f"{self.folder}/control/{name}")
 
     def prepare(self, node):
-        """Makes all that the pod refers to, except for its blocker."""
+        """Makes all that the pod refers to, except for its obstacle."""
         for name in ["control", "host", "disk"]:
             make_directory(node, self, name)
         node.file(f"{self.folder}/control").chmod(0o777)
@@ -108,8 +108,8 @@ class Scenario:
             self.control_file(node, name).chmod(0o666)
         for value in self.objects.values():
             node.create(value, self.namespace)
-        if self.blocker:
-            BLOCKERS[self.blocker][0](node, self)
+        if self.obstacle:
+            OBSTACLES[self.obstacle][0](node, self)
 
     def take(self, step, node):
         if step == "start":
@@ -181,8 +181,8 @@ def fail_probe(probe):
     return lambda node, scenario: scenario.control_file(node, f"{scenario.victim['name']}.{probe}").unlink()
 
 
-# How a blocker is put in the pod's way, and how it goes.
-BLOCKERS = {
+# How an obstacle is put in the pod's way, and how it goes.
+OBSTACLES = {
     "ConfigMap is missing": (delete("ConfigMap"), create("ConfigMap")),
     "Secret is missing": (delete("Secret"), create("Secret")),
     "key is missing": (patch("ConfigMap", {"data": {"a": None}}), patch("ConfigMap", {"data": {"a": "late"}})),
@@ -193,7 +193,7 @@ BLOCKERS = {
 
 CHANGES = {
     "nothing": nothing,
-    "blocker goes": lambda node, scenario: BLOCKERS[scenario.blocker][1](node, scenario),
+    "obstacle goes": lambda node, scenario: OBSTACLES[scenario.obstacle][1](node, scenario),
     "ConfigMap changes": patch("ConfigMap", {"data": {"a": "new", "c": "added"}}),
     "ConfigMap loses a key": patch("ConfigMap", {"data": {"b": None}}),
     "ConfigMap is deleted": delete("ConfigMap"),
