@@ -11,8 +11,6 @@ final class NodeStateFileTests {
     private struct LaterNote: StateValue, Codable, Equatable {
         static let version = 2
         var text: String
-
-        static func imported(from bytes: [UInt8]) -> LaterNote? { bytes == [1] ? LaterNote(text: "imported") : nil }
     }
 
     private let path = "\(CurrentProcess.temporaryDirectory)/state-file-\(UInt64.random(in: 0 ... .max))"
@@ -48,8 +46,8 @@ final class NodeStateFileTests {
 
     @Test func earlierVersionsAreReadAndLaterOnesRefused() throws {
         let earlier = NodeStateFile<Note>(path: self.path)
-        let later = NodeStateFile<LaterNote>(path: self.path)
-        try Files.write([1], to: self.path)
+        let later = NodeStateFile<LaterNote>(path: self.path, former: .retired { LaterNote(text: $0) })
+        try Files.write(Array("imported".utf8), to: self.path)
         #expect(try later.read()?.text == "imported")
         try earlier.write(Note(text: "a"))
         #expect(try later.read()?.text == "a")

@@ -60,9 +60,10 @@ extension VolumeRecord: StateValue {
         return values.flatMap { "\($0.key)=\($0.value.description.cut(at: "\n").head)\n".utf8 }
     }
 
-    /// A record with a generation has had a checksum, too, so it is a damaged one.
-    static func imported(from bytes: [UInt8]) -> VolumeRecord? {
-        Self.values(in: bytes)["generation"] == nil ? try? VolumeRecord(decoding: bytes) : nil
+    /// The same lines without a header. A record with a generation has had a checksum, too, so it is a damaged one.
+    static let formerFormat = FormerFormat<VolumeRecord>.retired { text in
+        let bytes = Array(text.utf8)
+        return VolumeRecord.values(in: bytes)["generation"] == nil ? try? VolumeRecord(decoding: bytes) : nil
     }
 
     private static func values(in bytes: [UInt8]) -> [String: String] {

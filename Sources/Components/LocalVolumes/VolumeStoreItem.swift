@@ -33,7 +33,9 @@ struct VolumeStoreItem: Hashable, Sendable {
     /// Its kind and ID, for messages and records.
     var title: String { "\(self.kind) \(self.id)" }
 
-    private var file: NodeStateFile<VolumeRecord> { NodeStateFile(path: self.recordPath) }
+    private var file: NodeStateFile<VolumeRecord> {
+        NodeStateFile(path: self.recordPath, former: VolumeRecord.formerFormat)
+    }
 
     /// Nil if it does not exist. Blocking.
     func record() throws -> VolumeRecord? {

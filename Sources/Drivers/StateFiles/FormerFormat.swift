@@ -12,6 +12,13 @@ package struct FormerFormat<Value>: Sendable {
         self.encode = encode
     }
 
+    /// Returns a format that is read, but never written.
+    package static func retired(decode: @escaping @Sendable (String) -> Value?) -> Self {
+        var format = Self(decode: decode) { _ in "" }
+        format.isInUse = { false }
+        return format
+    }
+
     func value(in bytes: [UInt8]) -> Value? {
         // In the present format, an empty file has been truncated.
         guard !bytes.isEmpty || self.isInUse() else { return nil }

@@ -56,7 +56,7 @@ package struct NodeStateFile<Value: StateValue>: Sendable {
 
     private func value(in bytes: [UInt8]) throws -> Value {
         guard bytes.starts(with: Self.prefix.utf8), let newline = bytes.firstIndex(of: UInt8(ascii: "\n")) else {
-            guard let value = self.former?.value(in: bytes) ?? Value.imported(from: bytes) else {
+            guard let value = self.former?.value(in: bytes) else {
                 throw StateFileError(.damaged, path: self.path)
             }
             return value

@@ -10,12 +10,6 @@ package protocol StateValue: Sendable {
     init(decoding bytes: [UInt8]) throws
     /// Returns the bytes to store.
     func encoded() throws -> [UInt8]
-    /// Reads a file from before it had a version and a checksum. Returns nil if the bytes are no such file.
-    static func imported(from bytes: [UInt8]) -> Self?
-}
-
-extension StateValue {
-    package static func imported(from bytes: [UInt8]) -> Self? { nil }
 }
 
 extension StateValue where Self: Codable {
