@@ -30,53 +30,78 @@ package struct SavedSettings: Sendable {
         }
     }
 
+    /// The result of reading the settings.
+    private enum Reading {
+        case sound(NodeRecord)
+        case fromSpare(NodeRecord)
+        /// Both copies are damaged or lost, and the settings of the last start stand in.
+        case fromMarker(NodeRecord)
+        case absent
+        case damaged(reason: String)
+    }
+
+    /// The files, under the names that they have in the directory's format.
+    private struct Copies {
+        let file: NodeStateFile<NodeRecord>
+        let spare: NodeStateFile<NodeRecord>
+        let applied: NodeStateFile<AppliedFile>
+    }
+
     private let dataDirectory: String
 
     package init(dataDirectory: String) { self.dataDirectory = dataDirectory }
 
     /// The path of a file that a node has in either format.
     var formerPath: String { "\(self.dataDirectory)/\(ClusterLayout.formerSettingsName)" }
-    private var path: String {
-        ClusterLayout.hasFormerFormat(self.dataDirectory)
-            ? self.formerPath : "\(self.dataDirectory)/\(ClusterLayout.settingsName)"
+
+    /// Each operation asks once. The answer is not kept, since a reset or a restore can change it.
+    private var copies: Copies {
+        let directory = self.dataDirectory
+        let isFormer = ClusterLayout.hasFormerFormat(directory)
+        let path = isFormer ? self.formerPath : "\(directory)/\(ClusterLayout.settingsName)"
+        return Copies(
+            file: NodeStateFile(path, of: directory, formerly: .flags),
+            spare: NodeStateFile(path + ".spare", of: directory, formerly: .flags),
+            applied: NodeStateFile(path + ".applied", of: directory, formerly: .fields)
+        )
     }
 
-    var file: NodeStateFile<NodeRecord> { NodeStateFile(self.path, of: self.dataDirectory, formerly: .flags) }
+    var file: NodeStateFile<NodeRecord> { self.copies.file }
     /// Without its settings, a node would start as a new cluster by itself.
-    package var spare: NodeStateFile<NodeRecord> {
-        NodeStateFile(self.path + ".spare", of: self.dataDirectory, formerly: .flags)
-    }
-    var applied: NodeStateFile<AppliedFile> {
-        NodeStateFile(self.path + ".applied", of: self.dataDirectory, formerly: .fields)
-    }
+    package var spare: NodeStateFile<NodeRecord> { self.copies.spare }
+    var applied: NodeStateFile<AppliedFile> { self.copies.applied }
 
-    private var copy: NodeRecord? { (try? self.file.read()) ?? (try? self.spare.read()) }
-
-    /// The reason why neither the file nor its spare can be used; nil if one can, or if there are none.
-    private var damage: String? {
-        guard self.copy == nil else { return nil }
-        // In a directory that this user may not enter, there are no files to be seen.
-        for file in [self.file, self.spare] where Files.kind(of: file.path) != nil {
-            do { _ = try file.read() } catch { return "\(error)" }
+    private func read(_ copies: Copies) -> Reading {
+        var damage: String?
+        func record(in file: NodeStateFile<NodeRecord>) -> NodeRecord? {
+            do {
+                return try file.read()
+            } catch {
+                // In a directory that this user may not enter, there are no files to be seen. One that can be seen but
+                // not read counts as damaged, unlike in `NodeStateFile.damage`: it must not pass for a new machine.
+                if damage == nil, Files.kind(of: file.path) != nil { damage = "\(error)" }
+                return nil
+            }
         }
-        return ClusterLayout.hasFence(self.dataDirectory) ? "\(self.file.path) is missing" : nil
-    }
-
-    /// The settings of the last start, which stand in when both copies are damaged or lost.
-    private var lastStart: NodeRecord? {
-        guard self.damage != nil else { return nil }
+        if let found = record(in: copies.file) { return .sound(found) }
+        if let found = record(in: copies.spare) { return .fromSpare(found) }
+        guard damage != nil || ClusterLayout.hasFence(self.dataDirectory) else { return .absent }
         let marker = try? DirectoryMarker.file(in: self.dataDirectory, of: self.dataDirectory).read()
-        return marker.flatMap { $0.record.isEmpty ? nil : $0.record }
+        if let marker, !marker.record.isEmpty { return .fromMarker(marker.record) }
+        return .damaged(reason: damage ?? "\(copies.file.path) is missing")
     }
-
-    private var sound: NodeRecord? { self.copy ?? self.lastStart }
 
     /// The saved settings; none on a machine that has not been a node, and none if `check` throws.
-    package var record: NodeRecord { self.sound ?? NodeRecord() }
+    package var record: NodeRecord {
+        switch self.read(self.copies) {
+        case .sound(let record), .fromSpare(let record), .fromMarker(let record): record
+        case .absent, .damaged: NodeRecord()
+        }
+    }
 
     /// Throws if the machine has had settings of which nothing can be used.
     package func check() throws {
-        guard self.sound == nil, let damage = self.damage else { return }
+        guard case .damaged(let damage) = self.read(self.copies) else { return }
         let names = [ClusterLayout.settingsName, ClusterLayout.formerSettingsName].map { "\($0)*" }
         // Without those files, a service that tries again would start the node as a new cluster.
         let remedy =
@@ -90,36 +115,46 @@ package struct SavedSettings: Sendable {
     /// True if there are no saved settings. Files that cannot be read may have some.
     package var isBlank: Bool {
         guard (try? Files.names(inOptional: self.dataDirectory)) != nil else { return false }
-        return self.sound?.isEmpty ?? ((try? self.check()) != nil)
+        return switch self.read(self.copies) {
+        case .sound(let record), .fromSpare(let record), .fromMarker(let record): record.isEmpty
+        case .absent: true
+        case .damaged: false
+        }
     }
 
     /// A sentence for each file that is lost or damaged, and that a start can do without.
     var notes: [String] {
-        let usesCopy = (try? self.file.read()) == nil && self.copy != nil
-        let copy = usesCopy ? "\(self.file.path) is missing, damaged or was edited, so its copy is used." : nil
-        let lastStart = self.lastStart.map { _ in
-            "\(self.file.path) and its copy are lost, so the node keeps the settings and the address of its last start."
-        }
-        let applied = self.applied.damage.map {
+        let copies = self.copies
+        let path = copies.file.path
+        let standIn: String? =
+            switch self.read(copies) {
+            case .fromSpare: "\(path) is missing, damaged or was edited, so its copy is used."
+            case .fromMarker:
+                "\(path) and its copy are lost, so the node keeps the settings and the address of its last start."
+            case .sound, .absent, .damaged: nil
+            }
+        let applied = copies.applied.damage.map {
             "\($0), so the configuration file overrides earlier flags, and one of your own needs --config again."
         }
-        return [copy, lastStart, applied].compactMap(\.self)
+        return [standIn, applied].compactMap(\.self)
     }
 
     package var appliedFile: AppliedFile { (try? self.applied.read()) ?? AppliedFile() }
 
     package func write(_ record: NodeRecord) throws {
-        guard !record.isEmpty || Files.exists(self.file.path) else { return }
+        let copies = self.copies
+        guard !record.isEmpty || Files.exists(copies.file.path) else { return }
         // The fence comes first, so that no interruption leaves settings without it.
-        if self.path != self.formerPath, !ClusterLayout.hasFence(self.dataDirectory) {
+        if copies.file.path != self.formerPath, !ClusterLayout.hasFence(self.dataDirectory) {
             try Files.makeDirectories(self.dataDirectory)
             try Files.replace(self.formerPath, with: ClusterLayout.fence)
         }
-        for file in [self.file, self.spare] { try file.write(record) }
+        for file in [copies.file, copies.spare] { try file.write(record) }
     }
 
     package func write(_ file: AppliedFile) throws {
-        guard file.path != nil || !file.settings.isEmpty || Files.exists(self.applied.path) else { return }
-        try self.applied.write(file)
+        let applied = self.applied
+        guard file.path != nil || !file.settings.isEmpty || Files.exists(applied.path) else { return }
+        try applied.write(file)
     }
 }
