@@ -157,7 +157,7 @@ package struct BackupScheduler: Sendable {
     private func handOverNewest() async throws {
         guard let command = self.schedule.command else { return }
         let path = "\(self.schedule.directory)/.handed-over-\(self.options.nodeName)"
-        let record: NodeStateFile<[String]> = ClusterLayout(self.options).file(path, formerly: .list(), .guarded)
+        let record: NodeStateFile<[String]> = ClusterLayout(self.options).file(path, formerly: .list())
         let (newest, last) = try await BlockingWork.run(Self.threads) {
             (self.series.entries.last?.name, record.readOrEmpty())
         }

@@ -24,7 +24,7 @@ extension ClusterLayout {
 
     /// The copy from which a lost or damaged `kubeletKubeconfig` is put back.
     package var spareKubeconfig: NodeStateFile<String> {
-        self.file(self.kubeletKubeconfig + ".spare", formerly: .bare.checked, .guarded)
+        self.file(self.kubeletKubeconfig + ".spare", formerly: .bare.checked)
     }
     /// The store that was opened last.
     package var storeOpening: NodeStateFile<StoreOpening> { self.file("\(self.store).id", formerly: .fields.checked) }
@@ -46,7 +46,7 @@ extension ClusterLayout {
     package var pendingKeys: NodeStateFile<[String]> { self.list("nodes.pending") }
     /// The path of the user's EncryptionConfiguration, if the store's objects are encrypted by one.
     package var userEncryption: NodeStateFile<[String]> {
-        self.file("\(self.encryption).replaced", formerly: .list(), .guarded)
+        self.file("\(self.encryption).replaced", formerly: .list())
     }
     /// The last backup.
     package var lastBackup: NodeStateFile<FileRecord> {

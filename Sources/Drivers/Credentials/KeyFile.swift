@@ -33,7 +33,7 @@ package enum KeyFile {
         }
     }
 
-    /// Unlike `Files.replace`, it sets the exact mode and the owner, and follows no link that a user has planted.
+    /// Unlike `Files.replace`, it sets the exact mode and the owner.
     private static func replace(
         _ path: String,
         with bytes: [UInt8],

@@ -47,31 +47,36 @@ package enum Files {
     }
 
     /// Replaces a file atomically: a reader sees either the old or the new content, even after a crash. With `durable`,
-    /// the result also survives a power loss. Writers of the same path take turns, also across processes.
+    /// the result also survives a power loss. Of several writers of the same path, the last to finish wins.
+    ///
+    /// The bytes go only into a file that this call has made, so the directory may belong to another user: nothing that
+    /// was planted there is followed, written to or waited for.
     package static func replace(
         _ path: String,
         with bytes: [UInt8],
         mode: UInt32 = 0o600,
         durable: Bool = true
     ) throws(SyscallError) {
-        let temporary = path + ".new"
+        var temporary = path + ".new"
+        Self.removeAbandoned(temporary)
         var file: Descriptor
-        repeat {
-            let number = retried { open(temporary, O_WRONLY | O_CREAT | O_CLOEXEC, mode) }
-            guard number >= 0 else {
-                let error = SyscallError(call: "open", object: temporary, errno: Glibc.errno)
+        while true {
+            let number = retried { open(temporary, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, mode) }
+            if number >= 0 {
+                file = Descriptor(takingOwnership: number)
+                // Before it is locked, another writer may take the file for an abandoned one. A file system without
+                // locks must still be written to.
+                let isTaken = flock(number, LOCK_EX | LOCK_NB) != 0 && Glibc.errno == EWOULDBLOCK
+                if !isTaken, file.isStill(at: temporary) { break }
+            } else if case let code = Glibc.errno, code != EEXIST {
+                let error = SyscallError(call: "open", object: temporary, errno: code)
                 try error.appeal(.init(.replace, path, flags: durable ? 1 : 0, mode: mode, bytes: bytes))
                 return
             }
-            file = Descriptor(takingOwnership: number)
-            // A file system without locks must still be written to.
-            try? file.lockWaiting()
-            // The writer that had the lock has renamed or removed the file.
-        } while !file.isStill(at: temporary)
+            temporary = "\(path).\(UInt32.random(in: 0 ... .max)).new"
+        }
         defer { withExtendedLifetime(file) {} }
         do throws(SyscallError) {
-            // A writer that was killed may have left bytes.
-            if case let size = try file.size(), size > 0 { try file.shorten(by: Int(size)) }
             try file.writeAll(bytes)
             if durable { try file.sync() }
             try Self.rename(temporary, to: path)
@@ -81,6 +86,16 @@ package enum Files {
             throw error
         }
         if durable { try Descriptor(path: Self.parent(path), [.readOnly, .directory]).sync() }
+    }
+
+    /// Removes the temporary file of a writer that was killed. A writer that is alive holds its file's lock.
+    private static func removeAbandoned(_ temporary: String) {
+        guard (try? FileStatus(temporary))?.kind == .file else { return }
+        let number = retried { open(temporary, O_WRONLY | O_NOFOLLOW | O_NONBLOCK | O_CLOEXEC) }
+        guard number >= 0 else { return }
+        let file = Descriptor(takingOwnership: number)
+        defer { withExtendedLifetime(file) {} }
+        if flock(number, LOCK_EX | LOCK_NB) == 0, file.isStill(at: temporary) { unlink(temporary) }
     }
 
     /// Atomically creates or replaces a symbolic link.

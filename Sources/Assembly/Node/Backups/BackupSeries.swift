@@ -19,7 +19,7 @@ package struct BackupSeries: Sendable {
         self.directory = directory
         self.node = options.nodeName
         self.layout = ClusterLayout(options)
-        self.mark = self.layout.file(Self.markPath(options), formerly: .list(), .guarded)
+        self.mark = self.layout.file(Self.markPath(options), formerly: .list())
     }
 
     /// Makes the next scheduled backup the first of another series, so that those of data that have gone back do not
@@ -43,7 +43,7 @@ package struct BackupSeries: Sendable {
     }
 
     func list(_ mark: UInt64) -> NodeStateFile<[BackupEntry]> {
-        self.layout.file("\(self.directory)/.series-\(mark)", formerly: .list(), .guarded)
+        self.layout.file("\(self.directory)/.series-\(mark)", formerly: .list())
     }
 
     /// The backups whose files are still there and have their size, the newest last.

@@ -1,4 +1,3 @@
-internal import Identity
 internal import Linux
 package import Reporting
 package import StateFiles
@@ -10,8 +9,6 @@ package enum StateWriting: Sendable {
     case durable
     /// The file is not synced, since its writer makes it anew.
     case volatile
-    /// The file's content is synced, and no link is followed that another user has planted in its directory.
-    case guarded
 
     /// The answers of `hasFormerFormat` so far, by data directory.
     static let knownFormats = Mutex<[String: Bool]>([:])
@@ -33,7 +30,6 @@ package enum StateWriting: Sendable {
             if !Files.exists(Files.parent(path)) { try Files.makeDirectories(Files.parent(path)) }
             try Files.replace(path, with: bytes)
         case .volatile: try Files.replace(path, with: bytes, durable: false)
-        case .guarded: try KeyFile.write(String(decoding: bytes, as: UTF8.self), to: path, mode: 0o600)
         }
     }
 }
