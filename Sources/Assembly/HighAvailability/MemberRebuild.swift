@@ -66,7 +66,9 @@ package struct MemberRebuild: Sendable {
         let membership = try StoreMembership(self.identity.options, logger: self.logger)
         return try await becomesTrue(within: Self.timeout, every: .milliseconds(500), clock: self.clock) {
             let sponsor = self.sponsor(among: await self.askOthers())
-            guard let url = membership.others.first(where: { $0.name == sponsor?.name })?.url else { return false }
+            guard let url = membership.othersIfKnown.first(where: { $0.name == sponsor?.name })?.url else {
+                return false
+            }
             self.logger.error(
                 "the store is damaged: setting it aside, and copying that of the other control planes",
                 metadata: [LogKey.error: "\(cause)"]

@@ -36,10 +36,17 @@ package struct StoreMembership: Sendable {
         self.logger = logger
     }
 
-    /// The other members as this control plane knew them last.
-    package var others: [KnownMember] { self.layout.otherMembers.readOrEmpty() }
+    /// The other members as this control plane knew them last; none if that file is damaged. A command that changes
+    /// the store or its quorum must use `others(so:)`.
+    package var othersIfKnown: [KnownMember] { self.layout.otherMembers.readOrEmpty() }
 
-    /// Saves the list that `others` reads. A member that has never run has no name or client URL, and is left out.
+    /// Returns the other members, and throws if their file is damaged.
+    /// - Parameter consequence: a clause that says what goes wrong without the file.
+    package func others(so consequence: String) throws -> [KnownMember] {
+        try self.layout.otherMembers.readOrRefuse(so: consequence)
+    }
+
+    /// Saves the list that `others(so:)` reads. A member that has never run has no name or client URL, and is left out.
     package static func save(_ others: [Etcd.Member], in layout: ClusterLayout) throws {
         try layout.otherMembers.update(
             others.compactMap { other in other.clientURLs.first.map { KnownMember(name: other.name, url: $0) } }
@@ -94,7 +101,7 @@ package struct StoreMembership: Sendable {
 
     /// True if this member, or another that it knows, answers as part of a quorum.
     package func hasQuorum() async -> Bool {
-        await self.healthyCount(of: [self.options.storeClientURL] + self.others.map(\.url)) > 0
+        await self.healthyCount(of: [self.options.storeClientURL] + self.othersIfKnown.map(\.url)) > 0
     }
 
     /// The number of the members at these URLs that answer as part of a quorum.
@@ -107,7 +114,7 @@ package struct StoreMembership: Sendable {
 
     /// The names of the other members that run with a store CA which this control plane does not trust.
     package func othersWithAnotherCA() async -> [String] {
-        await self.others.mapAtOnce { await self.hasAnotherCA($0.url) ? $0.name : nil }.compactMap(\.self)
+        await self.othersIfKnown.mapAtOnce { await self.hasAnotherCA($0.url) ? $0.name : nil }.compactMap(\.self)
     }
 
     private func hasAnotherCA(_ url: String) async -> Bool {
@@ -159,7 +166,7 @@ package struct StoreMembership: Sendable {
 
     /// Removes this machine's member, through the others. It does nothing if they have no such member.
     package func leave() async throws {
-        try await self.withClient(of: self.others.map(\.url)) { client in
+        try await self.withClient(of: self.othersIfKnown.map(\.url)) { client in
             do {
                 try await self.removeOwn(client)
             } catch {

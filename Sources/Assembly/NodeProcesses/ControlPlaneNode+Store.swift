@@ -210,7 +210,7 @@ extension ControlPlaneNode {
     /// A store that is forced to become a new cluster supersedes the others, which would then stand down.
     private func checkOthersHaveNoQuorum() async throws {
         let membership = try StoreMembership(self.options, logger: self.logger)
-        async let healthyCount = membership.healthyCount(of: membership.others.map(\.url))
+        async let healthyCount = membership.healthyCount(of: membership.othersIfKnown.map(\.url))
         try await self.options.checkHasNoSuccessor(logger: self.logger)
         guard await healthyCount > 0 else { return }
         let what = "--force-new-cluster would replace a store that has a quorum, so nothing was changed"

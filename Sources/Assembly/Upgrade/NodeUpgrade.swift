@@ -99,9 +99,8 @@ package struct NodeUpgrade {
     /// Returns a blocker if the other control planes would have no quorum during the upgrade. A cluster with one or
     /// two control planes always pauses, so it gets no blocker.
     static func quorumBlockers(_ options: ClusterOptions, logger: Logger) async throws -> [String] {
-        try ClusterLayout(options).otherMembers.check(so: "the quorum of the other control planes is not known")
         let membership = try StoreMembership(options, logger: logger)
-        let others = membership.others.map(\.url)
+        let others = try membership.others(so: "the quorum of the other control planes is not known").map(\.url)
         guard others.count > 1, await membership.healthyCount(of: others) <= (others.count + 1) / 2 else { return [] }
         return ["the other control planes would have no quorum meanwhile: start those that are down first"]
     }

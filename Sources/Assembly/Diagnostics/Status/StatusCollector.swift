@@ -323,7 +323,7 @@ package struct StatusCollector: Sendable {
         guard !self.options.isWorker, let store = try? StoreMembership(self.options, logger: self.node.logger) else {
             return []
         }
-        let others: [(name: String, urls: [String])] = store.others.map { ($0.name, [$0.url]) }
+        let others: [(name: String, urls: [String])] = store.othersIfKnown.map { ($0.name, [$0.url]) }
         let external = self.options.externalStore?.servers.map { (name: $0, urls: [$0]) }
         let all = external ?? [(self.options.nodeName, [])] + others
         return await all.mapAtOnce { name, urls in await store.ask(name, at: urls) }

@@ -247,10 +247,11 @@ package struct NodeRestore {
     /// Says what becomes of the node on this machine. Throws if other control planes still have a quorum, as the
     /// cluster would then exist twice.
     private func announceReplacing(_ installed: ClusterOptions, console: Console, logger: Logger) async throws {
-        try ClusterLayout(installed).otherMembers.check(so: "other control planes may still run this cluster")
-        if let membership = try? StoreMembership(installed, logger: logger), !membership.others.isEmpty {
-            let names = membership.others.map(\.name).sorted().joined(separator: ", ")
-            guard await membership.healthyCount(of: membership.others.map(\.url)) == 0 else {
+        let consequence = "other control planes may still run this cluster"
+        let others = try ClusterLayout(installed).otherMembers.readOrRefuse(so: consequence)
+        if let membership = try? StoreMembership(installed, logger: logger), !others.isEmpty {
+            let names = others.map(\.name).sorted().joined(separator: ", ")
+            guard await membership.healthyCount(of: others.map(\.url)) == 0 else {
                 throw BootstrapError(
                     .badOption,
                     "the store has a quorum, so nothing was changed. To take the whole cluster back to the backup, "

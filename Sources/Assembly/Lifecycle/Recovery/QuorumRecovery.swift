@@ -34,8 +34,7 @@ package struct QuorumRecovery {
         let console = Console()
         let logger = self.logger
         let membership = try StoreMembership(options, logger: logger)
-        try layout.otherMembers.check(so: "the other control planes are not known")
-        let others = membership.others
+        let others = try membership.others(so: "the other control planes are not known")
         if operation.isResuming, await others.isEmpty ? true : membership.hasQuorum() {
             return console.line("Nothing is left to recover. If the node is stopped, run \(command: .up(.detach)).")
         }

@@ -168,17 +168,15 @@ package struct ClusterTeardown {
     /// Removes this node's member from the store, as `kubeadm reset` does, so that the quorum does not count it.
     /// - Parameter force: go on if the member cannot be removed.
     package func leaveStore(force: Bool) async throws {
-        if let installed, !force {
-            try ClusterLayout(installed).otherMembers.check(so: "this node may stay a member of the store")
-        }
-        guard let options = self.installed, let membership = try? StoreMembership(options, logger: self.logger),
-            !membership.others.isEmpty
-        else { return }
+        guard let options = self.installed else { return }
+        let file = ClusterLayout(options).otherMembers
+        let others = force ? file.readOrEmpty() : try file.readOrRefuse(so: "this node may stay a member of the store")
+        guard !others.isEmpty, let membership = try? StoreMembership(options, logger: self.logger) else { return }
         try await self.operation?.begin("store member")
         do {
             try await membership.leave()
             // A reset that is repeated then does not depend on the others any more.
-            try ClusterLayout(options).otherMembers.update([])
+            try file.update([])
             self.console.line("This control plane was removed from the store's members.")
         } catch {
             let problem = "this control plane cannot be removed from the store's members (\(error))"

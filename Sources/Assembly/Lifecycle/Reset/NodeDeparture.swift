@@ -93,8 +93,9 @@ package struct NodeDeparture {
     /// The addresses of the other control planes.
     private static func otherControlPlanes(of options: ClusterOptions, logger: Logger) async throws -> [String] {
         guard options.externalStore != nil else {
-            try ClusterLayout(options).otherMembers.check(so: "the other control planes are not known")
-            return try StoreMembership(options, logger: logger).others.compactMap { HTTPURL(origin: $0.url)?.host }
+            let membership = try StoreMembership(options, logger: logger)
+            let others = try membership.others(so: "the other control planes are not known")
+            return others.compactMap { HTTPURL(origin: $0.url)?.host }
         }
         let servers = try await KubernetesClient.with(kubeconfig: options.kubeconfig, logger: logger) {
             try await $0.get(DiscoveryV1.EndpointSlice.self, namespace: "default", name: "kubernetes")

@@ -106,8 +106,8 @@ package struct StoreMove {
         }
         try await self.checkIsOutside(external)
         let identity = try await ClusterIdentity.prepare(self.source, now: self.clock.now(), logger: self.logger)
-        try self.layout.otherMembers.check(so: "the other control planes cannot be removed from the store")
-        let others = self.layout.otherMembers.readOrEmpty().map(\.name).sorted()
+        let consequence = "the other control planes cannot be removed from the store"
+        let others = try self.layout.otherMembers.readOrRefuse(so: consequence).map(\.name).sorted()
         try await self.withClient(of: external) { etcd in
             let hasCopy = try await self.checkIsFree(etcd, of: external, id: identity.clusterID)
             if hasCopy { self.console.line("This replaces the cluster's outdated objects in \(external.name).") }

@@ -84,6 +84,13 @@ extension NodeStateFile where Value: RangeReplaceableCollection {
     /// elsewhere, as by `ClusterLayout.damagedFiles`.
     package func readOrEmpty() -> Value { (try? self.read()) ?? Value() }
 
+    /// Returns the list, which is empty if there is no file.
+    /// - Throws: the finding of `check(so:)` for a damaged file.
+    package func readOrRefuse(so consequence: String) throws -> Value {
+        try self.check(so: consequence)
+        return self.readOrEmpty()
+    }
+
     /// Writes a list, but makes no file for an empty one.
     package func update(_ list: Value) throws {
         if !list.isEmpty || Files.kind(of: self.path) != nil { try self.write(list) }
