@@ -1,5 +1,5 @@
 internal import Linux
-internal import Reporting
+package import Reporting
 
 /// The check of a backup's file (`martlet backup verify`), which needs neither a cluster nor root.
 package struct BackupVerification {
@@ -14,7 +14,7 @@ package struct BackupVerification {
 
     /// Reads the whole backup, and returns a line that says what it holds, after any warning about its key.
     /// - Throws: `BootstrapError` if any part of it could not be restored.
-    package func run() async throws -> String {
+    package func run() async throws -> [ConsoleEvent] {
         let key = try self.keyFile.map(BackupKey.init)
         // Without a name, the decrypted snapshot cannot outlive an interruption.
         let scratch = "\(CurrentProcess.temporaryDirectory)/martlet-verify-\(UInt64.random(in: 0 ... .max))"
@@ -32,8 +32,6 @@ package struct BackupVerification {
             throw BootstrapError(.file, "\(self.path) is incomplete: \(defects.joined(separator: "; "))")
         }
         let verdict = "\(self.path) is sound, and holds \(file.summary(countsNoVolumes: true))"
-        return [file.keyWarning.map { ConsoleEvent(.warning, $0).line }, verdict].compactMap(\.self).joined(
-            separator: "\n"
-        )
+        return [file.keyWarning.map { ConsoleEvent(.warning, $0) }, ConsoleEvent(.text, verdict)].compactMap(\.self)
     }
 }

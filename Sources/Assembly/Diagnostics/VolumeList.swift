@@ -38,7 +38,10 @@ package struct VolumeList: Encodable {
             let snapshots = try? await SnapshotInventory(beside: report.inventory, client: client)
             return VolumeList(report, straySnapshots: snapshots?.strays.map(\.snapshotHandle) ?? [])
         }
-        Console().line(output == .json ? try DiagnosticOutput.json(list) : list.lines.joined(separator: "\n"))
+        let console = Console()
+        guard output != .json else { return console.line(try DiagnosticOutput.json(list)) }
+        console.line(list.lines.joined(separator: "\n"))
+        for node in list.silentNodes { console.warning("\(node) does not answer, so its copies are not in this list.") }
     }
 
     private init(_ report: VolumeReport, straySnapshots: [String]) {
@@ -73,9 +76,6 @@ package struct VolumeList: Encodable {
         let strays = self.straySnapshots.map { "  \($0)" }
         return table + (commands.isEmpty ? [] : ["", "To give a claim the data of another copy:"] + commands)
             + (strays.isEmpty ? [] : ["", "Snapshots that no VolumeSnapshotContent names:"] + strays)
-            + self.silentNodes.map {
-                ConsoleEvent(.warning, "\($0) does not answer, so its copies are not in this list.").line
-            }
     }
 
     private static func size(_ bytes: Int64) -> String {

@@ -72,7 +72,8 @@ struct BackupCommand: AsyncParsableCommand {
         @Option(help: "The file with the age identity or the passphrase of an encrypted backup.") var keyFile: String?
 
         func run() async throws {
-            Console().line(try await BackupVerification(path: self.path, keyFile: self.keyFile).run())
+            let events = try await BackupVerification(path: self.path, keyFile: self.keyFile).run()
+            for event in events { Console().emit(event) }
         }
     }
 }

@@ -71,6 +71,7 @@ final class BackupFixture: Sendable {
     }
 
     func verify(keyFile: String? = nil) async throws -> String {
-        try await BackupVerification(path: "\(self.root)/backup.tar", keyFile: keyFile).run()
+        let events = try await BackupVerification(path: "\(self.root)/backup.tar", keyFile: keyFile).run()
+        return events.map(\.line).joined(separator: "\n")
     }
 }
