@@ -85,12 +85,12 @@ package typealias ServedPorts = (name: String, ports: [Int])
 package typealias PortWatch = @Sendable () -> Set<Int>
 
 extension NodeSettings {
-    /// All components, in the order of their sections. Each call searches; `ClusterOptions.components` does not.
+    /// All components, in the order of their sections. Each call searches for the sections, which is slow.
     package var components: [any NodeComponent] { self.sections.compactMap { $0 as? any NodeComponent } }
 }
 
 extension ClusterOptions {
-    /// All components, in the order of their sections.
+    /// All components, in the order of their sections. The sections are found once, and cast at each call.
     package var components: [any NodeComponent] { self.sections.compactMap { $0 as? any NodeComponent } }
 
     /// Returns a function for the ports that all components serve to the world.

@@ -84,16 +84,17 @@ package struct Console: Sendable {
     package func emit(_ event: ConsoleEvent) {
         var event = event
         event.topic = event.topic ?? self.topic
+        let shownLine = Self.shown(event.line)
         event.text = Self.shown(event.text)
         if let sink = self.sink {
             self.starter?.send(event)
-            for line in Self.shown(event.line).split(separator: "\n") {
+            for line in shownLine.split(separator: "\n") {
                 sink.put(String(line), level: .notice, component: Self.component)
             }
         } else if EventStream.isRequested {
             Self.put(event.encoded, on: STDOUT_FILENO)
         } else {
-            Self.put(Array((Self.harmless(Self.shown(event.line)) + "\n").utf8), on: self.output)
+            Self.put(Array((Self.harmless(shownLine) + "\n").utf8), on: self.output)
         }
     }
 
