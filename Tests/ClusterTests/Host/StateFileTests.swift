@@ -186,6 +186,20 @@ struct StateFileTests {
         try self.check(paths, former: "/usr/local/bin/martlet\n", present: nil)
     }
 
+    @Test func aDamagedDiskRecordRefusesOnlyADirectoryWithoutANode() throws {
+        let path = self.fixture.root + "/data-disk"
+        var record = DataDiskRecord(dataDirectory: self.fixture.root + "/new")
+        record.source = NodeStateFile(shared: path, .fields)
+        #expect(record.finding == nil)
+        try Files.write(Array("/var/li".utf8), to: path)
+        let finding = try #require(record.finding)
+        #expect(finding.cause?.contains(path) == true)
+        #expect(finding.remedy?.contains("mount its disk") == true)
+        #expect(finding.remedy?.contains("remove \(path)") == true)
+        try Files.makeDirectories(ClusterLayout.pki(in: record.dataDirectory))
+        #expect(record.finding == nil)
+    }
+
     @Test func savingSettingsNeverChangesADirectorysFormat() throws {
         let data = self.layout.dataDirectory
         try self.layout.settings.write(self.options.record)

@@ -16,6 +16,8 @@ package struct DataDiskRecord: Sendable {
     private static let file = NodeStateFile<DiskRecord>(shared: "/etc/martlet/data-disk", .fields)
 
     let dataDirectory: String
+    /// The file that is read. A test names another.
+    var source = DataDiskRecord.file
 
     package init(dataDirectory: String) { self.dataDirectory = dataDirectory }
 
@@ -24,7 +26,9 @@ package struct DataDiskRecord: Sendable {
     private var flagsPath: String { SavedSettings(dataDirectory: self.dataDirectory).formerPath }
 
     /// The record; nil if there is none for this data directory.
-    private var entry: DiskRecord? { (try? Self.file.read()).flatMap { $0.directory == self.dataDirectory ? $0 : nil } }
+    private var entry: DiskRecord? {
+        (try? self.source.read()).flatMap { $0.directory == self.dataDirectory ? $0 : nil }
+    }
 
     /// The directory's marker is no sign of a node, since a restore or a join that fails leaves one behind.
     private var hasNode: Bool {
@@ -34,9 +38,7 @@ package struct DataDiskRecord: Sendable {
 
     /// The finding for a data directory that is not on the disk on which the node has last run.
     package var finding: Finding? {
-        guard let entry = self.entry else {
-            return self.hasNode ? nil : Self.file.finding(so: "the disk of this machine's node may not be mounted")
-        }
+        guard let entry = self.entry else { return self.hasNode ? nil : self.damagedRecord }
         if entry.isWithoutDisk {
             return self.mountPoint == entry.mountPoint || Files.exists(self.mark) ? nil : self.returnedDisk
         }
@@ -65,6 +67,18 @@ package struct DataDiskRecord: Sendable {
 
     /// The mount point of the file system that has the data directory now.
     private var mountPoint: String? { (try? LinuxSystemCalls().mountTable())?.holder(of: self.dataDirectory)?.target }
+
+    /// A damaged record may have been about any data directory, so only one that has a node is known to be safe.
+    private var damagedRecord: Finding? {
+        let doubt = "\(self.dataDirectory) has no node, and it is not known whether its disk is only not mounted"
+        guard var finding = self.source.finding(so: doubt) else { return nil }
+        finding.steps = [
+            .manual("if this machine has had a node in that directory, mount its disk"),
+            .manual("if it has not, remove \(self.source.path)"),
+            .manual("repeat the command"),
+        ]
+        return finding
+    }
 
     private var returnedDisk: Finding {
         Finding(
