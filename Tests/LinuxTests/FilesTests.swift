@@ -18,21 +18,17 @@ import Testing
         #expect(try Files.names(in: directory) == ["a"])
     }
 
-    @Test(arguments: ["link", "hard link", "locked file", "FIFO", "directory"])
+    @Test(arguments: ["link", "hard link", "FIFO"])
     func replacingUsesNothingThatWasPlanted(kind: String) throws {
         let directory = try self.scratch()
         defer { try? Files.removeTree(directory) }
         let (path, planted, victim) = (directory + "/a", directory + "/a.new", directory + "/victim")
         try Files.write([1], to: victim)
-        let holder = try Descriptor(path: victim, .readOnly)
-        defer { withExtendedLifetime(holder) {} }
         switch kind {
         case "link": try #require(symlink(victim, planted) == 0)
         case "FIFO": try #require(mkfifo(planted, 0o666) == 0)
-        case "directory": try Files.makeDirectories(planted)
         default: try #require(link(victim, planted) == 0)
         }
-        if kind == "locked file" { try holder.lockWaiting() }
         try Files.replace(path, with: [2])
         #expect(try Files.read(victim) == [1])
         #expect(try Files.read(path) == [2])

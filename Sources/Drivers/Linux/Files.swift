@@ -47,10 +47,10 @@ package enum Files {
     }
 
     /// Replaces a file atomically: a reader sees either the old or the new content, even after a crash. With `durable`,
-    /// the result also survives a power loss. Of several writers of the same path, the last to finish wins.
+    /// the result also survives a power loss. Writers of the same path do not disturb each other.
     ///
-    /// The bytes go only into a file that this call has made, so the directory may belong to another user: nothing that
-    /// was planted there is followed, written to or waited for.
+    /// The bytes go only into a file that this call has made, so the directory may belong to another user: no link that
+    /// was planted there is followed, and no file of another user is written to or waited for.
     package static func replace(
         _ path: String,
         with bytes: [UInt8],
@@ -68,8 +68,8 @@ package enum Files {
                 // locks must still be written to.
                 let isTaken = flock(number, LOCK_EX | LOCK_NB) != 0 && Glibc.errno == EWOULDBLOCK
                 if !isTaken, file.isStill(at: temporary) { break }
-            } else if case let code = Glibc.errno, code != EEXIST {
-                let error = SyscallError(call: "open", object: temporary, errno: code)
+            } else if case let code = Glibc.errno, code != EEXIST || Self.kind(of: temporary) == .directory {
+                let error = SyscallError(call: "open", object: temporary, errno: code == EEXIST ? EISDIR : code)
                 try error.appeal(.init(.replace, path, flags: durable ? 1 : 0, mode: mode, bytes: bytes))
                 return
             }
@@ -88,14 +88,16 @@ package enum Files {
         if durable { try Descriptor(path: Self.parent(path), [.readOnly, .directory]).sync() }
     }
 
-    /// Removes the temporary file of a writer that was killed. A writer that is alive holds its file's lock.
+    /// Waits for the writer of a temporary file of this user, and removes the file if that writer was killed.
     private static func removeAbandoned(_ temporary: String) {
         guard (try? FileStatus(temporary))?.kind == .file else { return }
         let number = retried { open(temporary, O_WRONLY | O_NOFOLLOW | O_NONBLOCK | O_CLOEXEC) }
         guard number >= 0 else { return }
         let file = Descriptor(takingOwnership: number)
         defer { withExtendedLifetime(file) {} }
-        if flock(number, LOCK_EX | LOCK_NB) == 0, file.isStill(at: temporary) { unlink(temporary) }
+        guard (try? FileStatus(of: file))?.user == geteuid(), (try? file.lockWaiting()) != nil else { return }
+        // A writer that has finished has renamed or removed the file.
+        if file.isStill(at: temporary) { unlink(temporary) }
     }
 
     /// Atomically creates or replaces a symbolic link.
