@@ -28,7 +28,7 @@ struct OCIRuntimeChoiceTests {
     @Test(arguments: ["nope", "/nope"])
     func aConfiguredRuntimeThatIsMissingIsNamed(name: String) {
         let missing = RuntimeConfiguration(ociRuntime: name).missingPrograms()
-        #expect(missing.first?.hasPrefix("the OCI runtime \(name) is not installed") == true)
+        #expect(missing.first?.what.hasPrefix("the OCI runtime \(name) is not installed") == true)
     }
 
     @Test func nestedAndRecursiveMountsGetRunc() throws {

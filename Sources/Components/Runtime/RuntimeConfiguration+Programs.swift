@@ -2,29 +2,27 @@ internal import Documents
 internal import Linux
 
 extension RuntimeConfiguration {
-    /// Returns a message for each missing program that pods need, saying how to install it.
-    package func missingPrograms() -> [String] {
-        var missing: [String] = []
+    /// Returns a message for each missing program that pods need. It says how to install the program, unless it comes
+    /// with the name of a program whose package has it.
+    package func missingPrograms() -> [(what: String, program: String?)] {
+        var missing: [(what: String, program: String?)] = []
         let choice = try? OCIRuntimeChoice(self)
-        if choice == nil { missing.append("neither runc nor crun is installed: \(MissingProgram("runc").remedy)") }
+        if choice == nil { missing.append(("neither runc nor crun is installed", "runc")) }
         if let given = self.ociRuntime, let choice, !Files.exists(choice.usual) {
-            missing.append("the OCI runtime \(given) is not installed: install it, or change runtime.ociRuntime")
+            let what = "the OCI runtime \(given) is not installed: install it, or change runtime.ociRuntime"
+            missing.append((what, nil))
         }
         if (try? self.findShim()) == nil {
-            missing.append("the shim \(Self.shimName) is missing: it belongs beside martlet, or into /usr/local/bin")
+            let what = "the shim \(Self.shimName) is missing: it belongs beside martlet, or into /usr/local/bin"
+            missing.append((what, nil))
         }
         let plugins = NetworkTemplate.plugins.filter(self.lacks)
         if !plugins.isEmpty {
             let names = plugins.joined(separator: ", ")
-            missing.append(
-                "no CNI plugin \(names) in \(self.pluginDirectories.joined(separator: " or ")): "
-                    + MissingProgram("portmap").remedy
-            )
+            missing.append(("no CNI plugin \(names) in \(self.pluginDirectories.joined(separator: " or "))", "portmap"))
         }
         // The CNI portmap plugin calls iptables.
-        if Program("iptables") == nil {
-            missing.append(MissingProgram("iptables").description)
-        }
+        if Program("iptables") == nil { missing.append(("iptables is not installed", "iptables")) }
         return missing
     }
 

@@ -60,17 +60,20 @@ package enum KernelRequirements {
     }
 
     /// Returns a message for each missing feature that keeps a node from starting.
-    static func problems() async throws -> [String] {
-        if let problem = Self.versionProblem(minimum: Self.releaseMin, for: "a node") { return [problem] }
-        var problems = KernelSettings.fixed().map { "\($0): run `mount -o remount,rw /proc/sys`" }
+    static func problems() async throws -> [PreflightProblem] {
+        if let problem = Self.versionProblem(minimum: Self.releaseMin, for: "a node") {
+            return [PreflightProblem(problem)]
+        }
+        var problems = KernelSettings.fixed().map { PreflightProblem("\($0): run `mount -o remount,rw /proc/sys`") }
         if try !LinuxSystemCalls().mountTable().entries.contains(where: { ["cgroup", "cgroup2"].contains($0.type) }) {
-            problems.append("no cgroups are mounted at /sys/fs/cgroup: run `mount -t cgroup2 none /sys/fs/cgroup`")
+            let what = "no cgroups are mounted at /sys/fs/cgroup: run `mount -t cgroup2 none /sys/fs/cgroup`"
+            problems.append(PreflightProblem(what))
         }
         if !Self.hasOverlays { problems.append(Self.lack(of: "overlayfs", module: "overlay", for: "containers")) }
         do {
             _ = try await NftClient().tables()
         } catch let missing as MissingProgram {
-            problems.append(missing.description)
+            problems.append(PreflightProblem("\(missing.name) is not installed", installing: missing.name))
         } catch {
             problems.append(Self.lack(of: "nftables (\(error))", module: "nf_tables", for: "Services"))
         }
@@ -80,8 +83,10 @@ package enum KernelRequirements {
         return problems
     }
 
-    private static func lack(of feature: String, module: String, for users: String) -> String {
-        "the kernel has no \(feature), which \(users) need: run `modprobe \(module)`, or boot a kernel that has it"
+    private static func lack(of feature: String, module: String, for users: String) -> PreflightProblem {
+        PreflightProblem(
+            "the kernel has no \(feature), which \(users) need: run `modprobe \(module)`, or boot a kernel that has it"
+        )
     }
 
     /// Asks for a link with a name that is never valid. The kernel first loads the module, or says that it has none.

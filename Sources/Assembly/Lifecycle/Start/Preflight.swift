@@ -46,7 +46,7 @@ package struct Preflight {
 
     /// Runs all checks, and throws a single error that lists every problem.
     package func check() async throws {
-        let lines = try await self.findings(of: PreflightCheck.allCases).map { "\n  - \($0.what)" }.joined()
+        let lines = try await self.problems(of: PreflightCheck.allCases).map { "\n  - \($0.line)" }.joined()
         guard lines.isEmpty else {
             throw BootstrapError(.notReady, "preflight checks failed, nothing was started:\(lines)")
         }
@@ -66,38 +66,34 @@ package struct Preflight {
     /// Returns the problems for `martlet status` and `martlet check`. A node that runs has taken its ports itself.
     package func findings(isRunning: Bool) async -> [Finding] {
         do {
-            let findings = try await self.findings(of: isRunning ? [.programs, .selinux] : PreflightCheck.allCases)
-            if !isRunning, findings.isEmpty { try self.checkSettings() }
-            return findings.map { finding in
-                guard let installer = Distribution.current?.installCommand,
-                    let command = finding.what.parts("`").first(where: { $0.hasPrefix(installer) })
-                else { return finding }
-                let what = finding.what.replacing(": run `\(command)`", with: "")
-                return Finding(.preflight, what, steps: [.run(command)])
-            }
+            let problems = try await self.problems(of: isRunning ? [.programs, .selinux] : PreflightCheck.allCases)
+            if !isRunning, problems.isEmpty { try self.checkSettings() }
+            return problems.map(\.finding)
         } catch {
             return [Finding(startError: error, start: Remedies(self.options).start)]
         }
     }
 
-    private func findings(of checks: [PreflightCheck]) async throws -> [Finding] {
+    private func problems(of checks: [PreflightCheck]) async throws -> [PreflightProblem] {
         // kubeadm's check names may have a suffix, as in Port-6443.
         let ignored = self.options.ignoredChecks.map { $0.prefix { $0 != "-" } }
         // All other checks would only report the effects of these two.
-        guard CurrentProcess.mayMount else { return [Finding(.preflight, KernelRequirements.unprivileged)] }
+        guard CurrentProcess.mayMount else { return [PreflightProblem(KernelRequirements.unprivileged)] }
         do {
             _ = try BundledFiles.directory(restoringLostFiles: true)
         } catch {
-            return [Finding(.preflight, "\(error)")]
+            return [PreflightProblem("\(error)")]
         }
-        var findings: [Finding] = []
+        var problems: [PreflightProblem] = []
         for check in checks where !ignored.contains("all") && !ignored.contains(check.rawValue.lowercased()[...]) {
             let name = self.options.role == .single ? "" : "[\(check.rawValue)] "
-            findings += (try await self.problems(check) + self.found[check, default: []]).map {
-                Finding(.preflight, name + $0)
+            let found = self.found[check, default: []].map { PreflightProblem($0) }
+            for var problem in try await self.problems(check) + found {
+                problem.what = name + problem.what
+                problems.append(problem)
             }
         }
-        return findings
+        return problems
     }
 
     /// Runs the additional checks for a machine that is about to join or create a multi-node cluster, and adds their
@@ -151,46 +147,53 @@ package struct Preflight {
             + "choose a directory on a disk or a volume"
     }
 
-    private func problems(_ check: PreflightCheck) async throws -> [String] {
+    private func problems(_ check: PreflightCheck) async throws -> [PreflightProblem] {
         let layout = ClusterLayout(self.options)
         switch check {
         case .programs:
             if let runtime = self.options.externalRuntime {
-                return runtime.problem.map { [$0 + self.options.runtime.$endpoint.note] } ?? []
+                return runtime.problem.map { [PreflightProblem($0 + self.options.runtime.$endpoint.note)] } ?? []
             }
-            return self.options.runtimeConfiguration.missingPrograms()
+            return self.options.runtimeConfiguration.missingPrograms().map {
+                PreflightProblem($0.what, installing: $0.program)
+            }
         case .selinux:
             guard KernelRequirements.isSELinuxEnforcing, self.options.externalRuntime == nil else { return [] }
-            return [
+            let what =
                 "\(KernelRequirements.unconfined): use a runtime that does with --container-runtime-endpoint, or "
-                    + "accept that with --ignore-preflight-errors \(check.rawValue)"
-            ]
+                + "accept that with --ignore-preflight-errors \(check.rawValue)"
+            return [PreflightProblem(what)]
         case .hostname:
-            return self.nameProblems
+            return self.nameProblems.map { PreflightProblem($0) }
         case .kernel:
             var problems = try await KernelRequirements.problems()
-            if let problem = try self.dataDirectoryProblem() { problems.append(problem) }
-            if self.options.hasIPv6, let problem = IPv6Settings.problem { problems.append(problem) }
+            if let problem = try self.dataDirectoryProblem() { problems.append(PreflightProblem(problem)) }
+            if self.options.hasIPv6, let problem = IPv6Settings.problem { problems.append(PreflightProblem(problem)) }
             if self.options.networking.backend == .wireguard, self.options.localShape == nil,
                 let problem = await PodRouter.wireGuardProblem(tunnel: self.options.tunnelName)
             {
-                problems.append("the pod network cannot be encrypted: \(problem)")
+                let program = Program("wg") == nil ? "wg" : nil
+                let reason = program.map { "\($0) is not installed" } ?? problem
+                problems.append(PreflightProblem("the pod network cannot be encrypted: \(reason)", installing: program))
             }
             return problems
         case .ports:
             // Local nodes have ports of their own.
             let own = self.options.localShape == nil ? try await self.portProblems() : []
             let isPublishing = self.options.localShape != nil && ProcessLock.holder(path: layout.pidFile) != nil
-            guard !isPublishing, let network = PrivateNetwork(self.options) else { return own }
-            return own + (try network.portProblems(served: self.options.watchPublishedPorts()()))
+            guard !isPublishing, let network = PrivateNetwork(self.options) else {
+                return own.map { PreflightProblem($0) }
+            }
+            let published = try network.portProblems(served: self.options.watchPublishedPorts()())
+            return (own + published).map { PreflightProblem($0) }
         case .diskSpace:
             guard self.options.runsStore else { return [] }
-            return [try StoreRoom(path: layout.store).problem()].compactMap(\.self)
+            return try StoreRoom(path: layout.store).problem().map { [PreflightProblem($0)] } ?? []
         // A restored cluster has the ranges of its backup.
         case .ranges:
             guard !self.replacesCluster else { return [] }
             let pool = self.isJoining ? [] : try self.options.poolProblems()
-            return try self.options.rangeProblems(isJoining: self.isJoining) + pool
+            return try (self.options.rangeProblems(isJoining: self.isJoining) + pool).map { PreflightProblem($0) }
         case .nameResolution, .virtualIP, .clock, .versionSkew: return []
         }
     }
