@@ -38,10 +38,6 @@ import Testing
             try store.sweep(layersInUse: [])
             return store
         }
-
-        func removeRecords() throws {
-            for path in [self.paths.records, self.paths.spares] { try Files.removeTree(path) }
-        }
     }
 
     private func withScene(_ body: (Scene) throws -> Void) async throws {
@@ -72,30 +68,6 @@ import Testing
             #expect(images.map(\.layers) == scene.images.map(\.layers))
             #expect(images.map(\.hasLostItsNames) == [true, false])
             #expect(images.first?.privateBlobs.isEmpty == false, "it may have been pulled with credentials")
-        }
-    }
-
-    @Test func theFormerIndexIsTakenOverAndStaysForARollback() async throws {
-        try await self.withScene { scene in
-            try scene.removeRecords()
-            try JSONFile.write(ImageIndex(scene.images), to: scene.paths.formerIndex)
-            let store = try scene.restart()
-            #expect(try store.list() == scene.images)
-            #expect(try Files.names(in: scene.paths.records).count == 2)
-            try store.remove(scene.images[0].id.description, layersInUse: [])
-            #expect(try JSONFile.read(ImageIndex.self, at: scene.paths.formerIndex)?.images == [scene.images[1]])
-            #expect(try scene.restart().list() == [scene.images[1]])
-            try store.remove(scene.images[1].id.description, layersInUse: [])
-            #expect(!Files.exists(scene.paths.formerIndex))
-        }
-    }
-
-    @Test func aDamagedFormerIndexLosesNoContent() async throws {
-        try await self.withScene { scene in
-            try scene.removeRecords()
-            try Files.write([], to: scene.paths.formerIndex)
-            #expect(try scene.restart().list().map(\.id) == scene.images.map(\.id))
-            #expect(!Files.exists(scene.paths.formerIndex))
         }
     }
 

@@ -40,8 +40,6 @@ struct ImagePaths: Sendable {
     }
     /// An empty file that readers make and that every change of the records removes, which needs no space.
     var stamp: String { self.root + "/stamp" }
-    /// The file in which earlier versions listed all images.
-    var formerIndex: String { self.root + "/images.json" }
     /// A file that reserves space for rewriting a record when the disk is full.
     var reserve: String { self.root + "/reserve" }
     /// The lock file that any process holds while it changes the records.

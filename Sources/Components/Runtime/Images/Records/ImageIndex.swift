@@ -2,9 +2,7 @@
 ///
 /// There is one record for each manifest. Any registry can serve further manifests with an image's configuration, and
 /// so with its ID. These twins have records of their own, so that they change nothing in the others.
-struct ImageIndex: Codable, Sendable {
-    private enum CodingKeys: String, CodingKey { case records = "images" }
-
+struct ImageIndex: Sendable {
     /// The records. Those of one image are in the order of their arrival.
     private(set) var records: [ImageRecord] = []
 

@@ -1,9 +1,6 @@
 internal import Linux
 
 /// The files of the images' records: one for each manifest, and a spare copy of it, since nothing else knows its names.
-///
-/// Earlier versions had a single index. It stays for as long as one of its images does, so that a node that is rolled
-/// back finds them. It never gains an image.
 struct ImageRecordFiles: Sendable {
     /// The state of all files.
     struct Inventory {
@@ -12,15 +9,11 @@ struct ImageRecordFiles: Sendable {
         var sound: [ImageDigest: ImageRecord] = [:]
         /// The images that have files, but none that can be read.
         var lost: Set<ImageDigest> = []
-        /// The images in the former index; nil if there is none, or if it cannot be read.
-        var former: [ImageRecord]?
-        var isFormerLost = false
         /// The files that cannot be used, each with the reason.
         var damage: [(path: String, reason: String)] = []
     }
 
     private static let recordBytesMax = 1 << 20
-    private static let formerBytesMax = 64 << 20
 
     let paths: ImagePaths
 
@@ -37,7 +30,6 @@ struct ImageRecordFiles: Sendable {
         inventory.index = ImageIndex(
             records.sorted { ($0.id.hex, $0.twinNumber ?? 0) < ($1.id.hex, $1.twinNumber ?? 0) }
         )
-        try self.readFormer(into: &inventory)
         inventory.lost.subtract(inventory.index.records.map(\.id))
         return inventory
     }
@@ -45,7 +37,7 @@ struct ImageRecordFiles: Sendable {
     private func read(_ name: String, into inventory: inout Inventory) throws -> ImageRecord? {
         guard let id = ImagePaths.id(ofRecord: name) else { return nil }
         let files = self.directories.map { "\($0)/\(name)" }
-        let copies = try files.map { try Self.read($0, upTo: Self.recordBytesMax) }
+        let copies = try files.map { try Self.read($0) }
         if copies[0] == nil { inventory.damage.append((files[0], "the record is missing")) }
         for case (let path, let bytes?) in zip(files, copies) {
             do {
@@ -62,29 +54,10 @@ struct ImageRecordFiles: Sendable {
         return nil
     }
 
-    private func readFormer(into inventory: inout Inventory) throws {
-        let path = self.paths.formerIndex
-        guard let bytes = try Self.read(path, upTo: Self.formerBytesMax) else { return }
-        guard let former = try? JSONFile.decode(ImageIndex.self, from: bytes, path) else {
-            inventory.isFormerLost = true
-            return inventory.damage.append((path, "the index is not valid"))
-        }
-        inventory.former = former.records
-        // An entry differs from its record only if an earlier version has written it.
-        for var record in former.records where inventory.index[manifest: record.manifest] != record {
-            record.dropExcessNames()
-            do {
-                try record.check()
-                inventory.index.insert(record)
-            } catch {
-                inventory.damage.append((path, "image \(record.id) is dropped, since it has \(error)"))
-            }
-        }
-    }
-
     /// Returns nil if a file is missing, and no bytes if it is damaged. An error that may pass, such as a lack of
     /// descriptors, is thrown.
-    private static func read(_ path: String, upTo limit: Int) throws -> [UInt8]? {
+    private static func read(_ path: String) throws -> [UInt8]? {
+        let limit = Self.recordBytesMax
         do throws(SyscallError) {
             let status = try FileStatus(path)
             return status.kind == .file && status.size <= limit ? try Files.read(path, upTo: limit) : []
@@ -103,11 +76,6 @@ struct ImageRecordFiles: Sendable {
     func save(_ index: ImageIndex, over inventory: Inventory) throws {
         var hasChanged = false
         defer { if hasChanged { try? Files.remove(self.paths.stamp) } }
-        let former = inventory.former?.compactMap { index[manifest: $0.manifest] }
-        if let former, former != inventory.former {
-            hasChanged = true
-            try JSONFile.write(ImageIndex(former), to: self.paths.formerIndex)
-        }
         let wanted = Set(index.records.map(ImagePaths.recordName))
         for directory in self.directories.reversed() {
             let unwanted = try Files.names(inOptional: directory).filter { !wanted.contains($0) }
@@ -117,13 +85,11 @@ struct ImageRecordFiles: Sendable {
             try Descriptor(path: directory, [.directory]).sync()
         }
         let outdated = index.records.filter { inventory.sound[$0.manifest] != $0 }
-        if !outdated.isEmpty || inventory.isFormerLost { hasChanged = true }
-        guard try self.write(outdated, after: inventory.index) else { return }
-        if inventory.isFormerLost || former?.isEmpty == true { try Files.removeTree(self.paths.formerIndex) }
+        if !outdated.isEmpty { hasChanged = true }
+        try self.write(outdated, after: inventory.index)
     }
 
-    /// Returns false if a mere repair has found no space.
-    private func write(_ records: [ImageRecord], after old: ImageIndex) throws -> Bool {
+    private func write(_ records: [ImageRecord], after old: ImageIndex) throws {
         let changed = records.filter { old[manifest: $0.manifest] != $0 }
         // An image gains a tag before another loses it, so that no crash leaves the tag to none.
         func losesTags(_ record: ImageRecord) -> Bool {
@@ -133,9 +99,8 @@ struct ImageRecordFiles: Sendable {
         do {
             for record in records where old[manifest: record.manifest] == record { try self.write(record) }
         } catch let error as SyscallError where error.isForLackOfSpace {
-            return false
+            // These are mere repairs, which can wait.
         }
-        return true
     }
 
     private func write(_ record: ImageRecord) throws {

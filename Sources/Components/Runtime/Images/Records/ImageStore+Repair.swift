@@ -14,7 +14,7 @@ extension ImageStore {
                 metadata: [LogKey.path: "\(path)", LogKey.error: "\(reason)"]
             )
         }
-        if inventory.isFormerLost || !inventory.lost.isEmpty { try self.rebuildLostRecords(in: &inventory) }
+        if !inventory.lost.isEmpty { try self.rebuildLostRecords(in: &inventory) }
         var index = inventory.index
         try body(&index)
         try self.records.save(index, over: inventory)
@@ -33,7 +33,7 @@ extension ImageStore {
                 // Configurations and indexes are documents, too. After other errors the damaged record must stay.
                 continue
             }
-            guard inventory.isFormerLost || inventory.lost.contains(parts.config), inventory.index[parts.config] == nil,
+            guard inventory.lost.contains(parts.config), inventory.index[parts.config] == nil,
                 parts.blobs.allSatisfy(self.content.contains), parts.layers.allSatisfy(self.layers.contains)
             else { continue }
             inventory.index.insert(try self.makeRecord(of: parts))
