@@ -78,18 +78,6 @@ struct AnnotationTests {
         #expect(file.users.map(\.name) == ["d"] && file.flaws == 3 && file.charge > 250_000)
     }
 
-    @Test func theMarkThatAnEarlierReleasePutsBesideGuardsIsPassedOver() throws {
-        var scene = try Scene()
-        try scene.serve("web.test", ["auth-url": "http://b.default.svc"])
-        let table = scene.translate().table
-        var marked = table
-        marked.ports[0].rules[0].choices[0].action.filters.append(RoutingAction.guardMark)
-        let lengths = [table, marked].map {
-            HAProxyConfiguration($0, host: .init(directory: "/", hasIPv6: false)).text { _ in [] }.parts("\n").count
-        }
-        #expect(lengths[0] == lengths[1])
-    }
-
     @Test func theGuidesTableOfChartsIsTrue() throws {
         let path = Repository.path("Sources/Guide.docc/IngressCharts.md")
         let page = String(decoding: try Files.read(path), as: UTF8.self)

@@ -18,8 +18,7 @@ struct BackendSection: Hashable, Sendable {
     init(name: String, action: RoutingAction, rules: ActionRules, mirror: (ServiceBackend) -> String) {
         self.name = name
         self.isHashed = action.options.hashKey != nil
-        let filters = action.filters.filter { action.guards == nil || $0 != RoutingAction.guardMark }
-        self.lines += rules.opening + filters.flatMap { Self.lines(for: $0, mirror: mirror) } + rules.lines
+        self.lines += rules.opening + action.filters.flatMap { Self.lines(for: $0, mirror: mirror) } + rules.lines
         switch action.target {
         case .status(let status):
             self.lines.append("http-request return status \(status)")

@@ -111,8 +111,8 @@ package struct HAProxyProcess: Sendable {
         }
     }
 
-    /// True if the running HAProxy could not read new files: an earlier release has started it as root or as the
-    /// account `haproxy`.
+    /// True if the running HAProxy could not read new files: an earlier release has started it as the account
+    /// `haproxy`.
     var runsAsAnotherUser: Bool {
         guard let master = Files.line(self.pidPath).flatMap({ Int32($0) }), self.isOwn(master) else { return false }
         return Self.user(of: master) != Self.user.id
@@ -202,7 +202,7 @@ package struct HAProxyProcess: Sendable {
             "-dMglobal",
         ]
         try await offloaded {
-            // They belong to root if an earlier release has left them.
+            // They belong to the account `haproxy` if an earlier release has left them.
             for path in [self.pidPath, self.socketPath] { try Files.remove(path) }
             guard let errorOutput = try self.run(arguments, in: self.makeGroups()) else { return }
             throw IngressError("start haproxy: \(errorOutput)")
@@ -267,7 +267,7 @@ package struct HAProxyProcess: Sendable {
 
     /// Runs the program until it has ended or become a daemon; returns its alerts if it fails.
     private func run(_ arguments: [String], in groups: [String] = []) throws -> String? {
-        // An earlier release has made no link.
+        // The link leads nowhere once the bundle that it points into has been removed.
         let program = Files.exists(self.programLink) ? self.programLink : try Program.required("haproxy").path
         if !Files.exists(self.logPipe) { try Files.makeFIFO(self.logPipe) }
         // HAProxy must inherit neither our cgroups nor our protection from the OOM killer.

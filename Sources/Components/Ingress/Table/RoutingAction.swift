@@ -70,9 +70,6 @@ struct RoutingAction: Hashable, Codable, Sendable {
         set { self.storedOptions = newValue == RoutingOptions() ? nil : StoredOptions(newValue) }
     }
 
-    /// The filter that a controller of commit a4c1fb85 puts beside guards. Read as it is, it would admit nobody.
-    static let guardMark = Filter.allowSources(["guarded"])
-
     mutating func require(_ check: RoutingGuard) {
         self.guards = (self.guards ?? []) + [check]
     }

@@ -44,7 +44,7 @@ struct RoutingRule: Hashable, Codable, Sendable {
     /// The scopes whose narrower hosts the rule may serve: its namespace's and, for a route, its Gateway's.
     var scopes: [RoutingScope]?
     /// A match on the start of the path, in any case, as in nginx. A host's patterns are tried in their order, before
-    /// its other rules. It replaces `path`, which remains as an approximation for nodes of earlier releases.
+    /// its other rules. It replaces `path`, which is then only an approximation.
     var pattern: RoutingPattern?
 }
 
