@@ -99,9 +99,8 @@ package final class WriteAheadLog {
                 break
             }
             needsSegment = scan.isContinued
-            // Older versions kept no room for the end mark, but their segments have at least the usual size.
-            let hasRoom = scan.end + LogFrame.headerSize <= bytes.count
-            guard scan.isContinued || hasRoom || bytes.count >= settings.segmentSize else {
+            // Every segment keeps room for its end mark.
+            guard scan.isContinued || scan.end + LogFrame.headerSize <= bytes.count else {
                 throw .corrupt(name, at: bytes.count, "the file is truncated")
             }
             if let before = active { sealed.append((before.header.sequence, scan.header.base.index)) }
@@ -339,10 +338,9 @@ package final class WriteAheadLog {
     }
 
     /// Writes the end mark of a segment whose successor is durable. Without it, a log that has lost its last segment
-    /// would look like an intact, shorter one. A segment that has no room for it stays unmarked.
+    /// would look like an intact, shorter one. If the disk is full, the segment stays unmarked.
     private static func markEnd(of segment: Segment) throws(StorageError) {
         let mark = LogFrame.encode([], salt: segment.header.salt, offset: segment.end)
-        guard segment.end + mark.count <= segment.size else { return }
         do throws(StorageError) {
             try segment.file.write(mark, at: segment.end)
         } catch {
