@@ -120,7 +120,8 @@ import Wire
 
     @Test(arguments: [SignedTokens.Method.hs256, .es256])
     func signedTokensSayWhoseTheyAre(method: SignedTokens.Method) async throws {
-        func key() -> String { method.isSymmetric ? UUID().uuidString : P256.Signing.PrivateKey().pemRepresentation }
+        let isSymmetric = [.hs256, .hs384, .hs512].contains(method)
+        func key() -> String { isSymmetric ? UUID().uuidString : P256.Signing.PrivateKey().pemRepresentation }
         func tokens(_ key: String, _ time: Duration = .seconds(600)) async throws -> SignedTokens {
             try await SignedTokens(method, publicKey: nil, privateKey: key, timeToLive: time)
         }

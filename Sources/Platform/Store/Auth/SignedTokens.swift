@@ -19,9 +19,6 @@ package struct SignedTokens: Sendable {
         case hs512 = "HS512"
         case edDSA = "EdDSA"
 
-        /// True for HMAC, which signs and verifies with the same key.
-        package var isSymmetric: Bool { self == .hs256 || self == .hs384 || self == .hs512 }
-
         /// A description of the method's key type, for error messages.
         var family: String {
             switch self {
