@@ -83,8 +83,9 @@ PACKAGES += crun runc containernetworking-plugins nftables iptables iproute2 hap
 # After Debian 12, time zones such as US/Eastern and CET have a package of their own.
 PACKAGES += $(if $(filter-out 12.%,$(file < /etc/debian_version)),tzdata-legacy)
 
-deps: ## Install the Debian packages that building and running take.
+deps: ## Install the Debian packages that building and running take, and pin the Swift packages.
 	$(call install,$(PACKAGES))
+	@Sources/Packaging/resolve.py
 
 build: $(BUILD)/headers/O0.pch ## Build the programs without optimization, in .build/make/debug.
 	@for product in $(PRODUCTS); do $(SWIFT) build $(DEBUG_FLAGS) --product $$product; done 2>&1 | \
@@ -530,7 +531,6 @@ prepare: deps $(WEB_FILES)
 	    printf '#!/bin/sh\nexec "%s" %s "$$@"\n' '$(CURDIR)/Sources/Packaging/Compilers/launcher.py' $$name | \
 	    install /dev/stdin '$(LAUNCHERS)'/$$name; done
 	@MARTLET_CACHE='$(MARTLET_CACHE)' Sources/Packaging/Compilers/cache.py
-	@Sources/Packaging/resolve.py
 	$(call write_header,martlet_build.h,MARTLET_COMMIT \"$(COMMIT)\")
 	$(call write_header,martlet_web.h,MARTLET_WEB_IS_BUNDLED $(if $(WEB_FILES),1,0))
 
