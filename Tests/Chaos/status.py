@@ -1,4 +1,4 @@
-"""The collection of `martlet status` from all machines that an operator can log in to."""
+"""Collects `martlet status` from all machines that an operator can log in to."""
 import concurrent.futures
 import json
 

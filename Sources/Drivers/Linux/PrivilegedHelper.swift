@@ -141,7 +141,7 @@ package final class PrivilegedHelper: Sendable {
 
     private static func bytes(_ count: UInt32, from socket: Descriptor) throws(SyscallError) -> [UInt8] {
         guard count <= Self.bytesMax, let bytes = try? socket.read(upTo: Int(count)), bytes.count == count else {
-            throw SyscallError(call: "read", object: "the deputy's socket", errno: EPIPE)
+            throw SyscallError(call: "read", object: "the privileged helper's socket", errno: EPIPE)
         }
         return bytes
     }

@@ -13,7 +13,7 @@ struct ProbeTargets: Sendable {
     private(set) var answered: [NetworkProbe] = []
     private(set) var nameServers = CheckResult("name server", skipped: "the machine has none")
 
-    /// Targets of which none was asked.
+    /// Targets that have not been probed.
     init() {}
 
     init(_ causes: NetworkCauses) async {

@@ -263,7 +263,7 @@ package struct ClusterMigration {
     }
 
     private static func setAside(_ key: [UInt8], in store: StoreMember) async throws {
-        // An event may have expired since the inventory.
+        // An event may have expired since the inventory was taken.
         guard let stored = try await store.get(key).value else { return }
         _ = try await store.put(Array(Self.asidePrefix.utf8) + key, stored.value)
         _ = try await store.delete(key, expectedModRevision: stored.modRevision)

@@ -2,7 +2,7 @@ internal import Linux
 internal import NIOCore
 
 extension TransportError {
-    /// The error for a failure to listen, with a message that names the blocker.
+    /// The error for a failure to listen, with a message that names the cause.
     static func listening(at endpoint: HTTPEndpoint, _ error: any Error) -> TransportError {
         guard case .tcp(let host, let port) = endpoint, let failure = error as? IOError else {
             return TransportError(.bindFailed, "listen at \(endpoint): \(error)", cause: error)

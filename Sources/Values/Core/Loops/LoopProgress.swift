@@ -29,7 +29,7 @@ struct LoopProgress: Sendable {
     }
 
     /// Takes one look, as is due every `LoopTable.interval`.
-    /// - Parameter isHeld: true if the loop has an blocker, so that its passes and its rest prove nothing.
+    /// - Parameter isHeld: true if the loop has a blocker, so that its passes and its rest prove nothing.
     mutating func check(isHeld: Bool, now: Instant) {
         let isWell = self.hasRecovered || (!isHeld && (self.isResting || self.hasAdvanced))
         self.hasAdvanced = false
