@@ -101,7 +101,8 @@ if [ "$(data_format $former)" != "$(data_format $M)" ]; then
     M=$former
 fi
 # That command refuses, too, in a program that names a lower data format.
-case $(data_format $former) in '' | "$(data_format $program)") step $former node-{4..1} ;; esac
+way_back='was not tried, since the former program has a lower data format'
+case $(data_format $former) in '' | "$(data_format $program)") step $former node-{4..1}; way_back=passed ;; esac
 end_load > $D/verdict
 echo "Of $(wc -l < $D/load.acknowledged) writes: $(cat $D/verdict)"
 must grep -x 'lost 0, stale 0, unwatched 0, watched twice 0' $D/verdict
@@ -109,4 +110,4 @@ echo "The Ingresses answered:"; cut -d ' ' -f 1,2 $D/answers | sort | uniq -c
 echo "HAProxy changed its user $(wc -l < $D/restarts) times."
 must are_right_answers <(without_restarts)
 must test -z "$(kubectl get services -A -o json | jq -r '.items[].spec.clusterIP' | grep -v None | sort | uniq -d)"
-echo "The upgrade passed, and the way back passed or was refused."
+echo "The upgrade passed. The way back $way_back."
