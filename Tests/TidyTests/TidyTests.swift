@@ -82,7 +82,12 @@ struct TidyTests {
     @Test func independentTargetsStayIndependent() throws {
         let declared = Self.declaredDependencies(in: try Self.manifest())
         func dependencies(of target: String) -> Set<String> {
-            declared[target, default: []].reduce(into: []) { $0.formUnion(dependencies(of: $1).union([$1])) }
+            var found: Set<String> = []
+            var pending = Array(declared[target, default: []])
+            while let next = pending.popLast() {
+                if found.insert(next).inserted { pending += declared[next, default: []] }
+            }
+            return found
         }
         try #require(dependencies(of: "Store").contains("HTTP2"), "indirect dependencies are found")
         for (target, banned) in ModuleMap.independence {
