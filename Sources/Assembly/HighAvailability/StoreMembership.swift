@@ -166,7 +166,8 @@ package struct StoreMembership: Sendable {
 
     /// Removes this machine's member, through the others. It does nothing if they have no such member.
     package func leave() async throws {
-        try await self.withClient(of: self.othersIfKnown.map(\.url)) { client in
+        let others = try self.others(so: "this node may stay a member of the store")
+        try await self.withClient(of: others.map(\.url)) { client in
             do {
                 try await self.removeOwn(client)
             } catch {

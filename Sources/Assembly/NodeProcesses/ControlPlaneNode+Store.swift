@@ -120,7 +120,7 @@ extension ControlPlaneNode {
         if let failure { throw failure }
     }
 
-    /// Runs `body` once the store has a quorum, until it ends or the store has a failure.
+    /// Runs `body` once the store has a quorum, until it ends or the store fails.
     private func watch(_ member: StoreMember, running body: @escaping Body) async throws {
         let record = StoreRecord(self.layout)
         let (firstLook, didLook) = AsyncStream.makeStream(of: Void.self)
@@ -210,7 +210,8 @@ extension ControlPlaneNode {
     /// A store that is forced to become a new cluster supersedes the others, which would then stand down.
     private func checkOthersHaveNoQuorum() async throws {
         let membership = try StoreMembership(self.options, logger: self.logger)
-        async let healthyCount = membership.healthyCount(of: membership.othersIfKnown.map(\.url))
+        let others = try membership.others(so: "the other control planes may still have a quorum")
+        async let healthyCount = membership.healthyCount(of: others.map(\.url))
         try await self.options.checkHasNoSuccessor(logger: self.logger)
         guard await healthyCount > 0 else { return }
         let what = "--force-new-cluster would replace a store that has a quorum, so nothing was changed"

@@ -103,8 +103,9 @@ extension ClusterOptions {
             former != self.nodeAddress
         else { return }
         let others = ClusterLayout(self).otherMembers
-        try others.check(so: "other control planes may know this one at \(former)")
-        guard !others.readOrEmpty().isEmpty else { return }
+        guard try !others.readOrRefuse(so: "other control planes may know this one at \(former)").isEmpty else {
+            return
+        }
         throw BootstrapError(
             .badOption,
             "the other control planes know this one at \(former): \(self.lostAddressRemedy)"

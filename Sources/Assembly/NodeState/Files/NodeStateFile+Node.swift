@@ -87,8 +87,12 @@ extension NodeStateFile where Value: RangeReplaceableCollection {
     /// Returns the list, which is empty if there is no file.
     /// - Throws: the finding of `check(so:)` for a damaged file.
     package func readOrRefuse(so consequence: String) throws -> Value {
-        try self.check(so: consequence)
-        return self.readOrEmpty()
+        do {
+            return try self.read() ?? Value()
+        } catch {
+            try self.check(so: consequence)
+            throw error
+        }
     }
 
     /// Writes a list, but makes no file for an empty one.
