@@ -117,7 +117,7 @@ package enum SuggestedCommand: Hashable, Sendable {
     /// Returns a word, such as a path, as a shell reads it.
     package static func quoted(_ word: String) -> String {
         let isPlain = word.utf8.allSatisfy { NameRules.isAlphanumeric($0) || "/._-:".utf8.contains($0) }
-        return isPlain ? word : "'\(word.replacing("'", with: "'\\''"))'"
+        return isPlain && !word.isEmpty ? word : "'\(word.replacing("'", with: "'\\''"))'"
     }
 }
 
