@@ -427,8 +427,8 @@ let package = Package(
             [
                 "Core", "Documents", "Settings", "KubernetesAPI", "VolumeCopies", "Linux", "Blocking", "StateFiles",
                 "Logs", "Systemd", "Identity", "Transport", "RPC", "Archives", "Store", "KubernetesClient",
-                "NodeTunnel", "APIServer", "Scheduler", "Controllers", "Kubelet", "Runtime", "Proxy", "LocalVolumes",
-                "Reporting", "Supervision", "DesiredObjects", "NodeState", "NodeConfiguration", "Node", "ClusterPKI",
+                "NodeTunnel", "Scheduler", "Controllers", "Kubelet", "Runtime", "Proxy", "LocalVolumes", "Reporting",
+                "Supervision", "DesiredObjects", "NodeState", "NodeConfiguration", "Node", "ClusterPKI",
                 "HighAvailability", "Backup", "NodeProcesses", nio, logging,
             ]
         ),
@@ -455,9 +455,8 @@ let package = Package(
             .assembly,
             "Hosting",
             [
-                "CCrash", "Core", "Documents", "Settings", "KubernetesAPI", "Linux", "StateFiles", "Systemd",
-                "Identity", "Archives", "Runtime", "Reporting", "Supervision", "NodeState", "NodeConfiguration", "Node",
-                "ClusterPKI", "Lifecycle", "Upgrade", logging,
+                "Core", "Settings", "Linux", "StateFiles", "Systemd", "Archives", "Runtime", "Reporting", "Supervision",
+                "NodeState", "NodeConfiguration", "Node", "Lifecycle", "Upgrade", "Machines", "LocalClusters", logging,
             ]
         ),
         library(
@@ -467,8 +466,18 @@ let package = Package(
                 "Core", "Documents", "KubernetesAPI", "DNSMessages", "VolumeCopies", "Linux", "Blocking", "StateFiles",
                 "Signals", "Identity", "Transport", "RPC", "Archives", "Store", "KubernetesClient", "APIServer",
                 "Controllers", "Runtime", "Proxy", "LocalVolumes", "Reporting", "Supervision", "DesiredObjects",
-                "NodeState", "NodeConfiguration", "Node", "ClusterPKI", "HighAvailability", "Lifecycle", "Hosting", nio,
-                logging,
+                "NodeState", "NodeConfiguration", "Node", "ClusterPKI", "HighAvailability", "Lifecycle", nio, logging,
+            ]
+        ),
+        library(.assembly, "Machines", ["CCrash", "Core", "Linux", "Reporting", "Supervision"]),
+        library(
+            .assembly,
+            "LocalClusters",
+            [
+                "CCrash", "Core", "Documents", "Settings", "KubernetesAPI", "Linux", "Blocking", "StateFiles", "Logs",
+                "Systemd", "Identity", "Transport", "KubernetesClient", "APIServer", "Runtime", "Proxy", "Reporting",
+                "Supervision", "NodeState", "NodeConfiguration", "Node", "ClusterPKI", "Backup", "Lifecycle", "Upgrade",
+                "Diagnostics", "Machines", logging,
             ]
         ),
         library(
@@ -486,8 +495,8 @@ let package = Package(
                 "Core", "Documents", "Settings", "KubernetesAPI", "DNSMessages", "Linux", "Logs", "Systemd", "Identity",
                 "Transport", "Store", "KubernetesClient", "APIServer", "Scheduler", "Controllers", "Kubelet", "Runtime",
                 "Proxy", "DNS", "CloudProvider", "Reporting", "Supervision", "DesiredObjects", "NodeState",
-                "NodeConfiguration", "Node", "ClusterPKI", "Backup", "Lifecycle", "Migration", "Upgrade", "Hosting",
-                "Diagnostics", "Envtest", arguments, logging,
+                "NodeConfiguration", "Node", "ClusterPKI", "Backup", "Lifecycle", "Migration", "Upgrade", "Diagnostics",
+                "Machines", "LocalClusters", "Hosting", "Envtest", arguments, logging,
             ]
         ),
         library(
@@ -715,8 +724,8 @@ let package = Package(
                 "Identity", "Transport", "Archives", "Store", "KubernetesClient", "APIServer", "Controllers", "Kubelet",
                 "Runtime", "LocalVolumes", "Reporting", "Supervision", "DesiredObjects", "NodeState",
                 "NodeConfiguration", "Node", "ClusterPKI", "HighAvailability", "Backup", "NodeProcesses", "Lifecycle",
-                "Migration", "Upgrade", "Hosting", "Diagnostics", "MartletCommands", "Benchmarks", "CommandLineTool",
-                "TestSupport", nio, crypto, arguments, logging,
+                "Migration", "Upgrade", "Diagnostics", "Machines", "LocalClusters", "MartletCommands", "Benchmarks",
+                "CommandLineTool", "TestSupport", nio, crypto, arguments, logging,
             ],
             exclude: [
                 "Browser", "Configuration/released-flags.txt", "Functions", "README.md", "Transcripts",

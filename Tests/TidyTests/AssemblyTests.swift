@@ -33,6 +33,18 @@ struct AssemblyTests {
         #expect(found == [], "use `SuggestedCommand`")
     }
 
+    /// A node's code has no branch for `--nodes`. `CommandTarget` decides that for commands, and `NodePlacement` has
+    /// the facts that differ for a node.
+    @Test func onlySettingsAndLocalClustersAskWhetherNodesAreLocal() {
+        let questions: Set<Substring> = ["localShape", "ownsMachine"]
+        let asking = Self.files.filter { file in
+            file.code.contains { line in
+                line.text.contains(".localNodes.") || !questions.isDisjoint(with: SourceTree.words(in: line.text[...]))
+            }
+        }
+        #expect(Set(asking.map(\.target)) == ["NodeConfiguration", "LocalClusters"])
+    }
+
     @Test func theFoldersOfNodeNameOnlyTypesOfThoseBefore() throws {
         let folders = ["Operations", "Directories", "Backups", "Network", "Cluster", "Running", "Components"]
         #expect(try SourceTree.upwardReferences(in: "Sources/Assembly/Node", folders: folders) == [])

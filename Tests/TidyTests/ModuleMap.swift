@@ -30,9 +30,9 @@ enum ModuleMap {
         ],
         [
             "Reporting", "Supervision", "DesiredObjects", "NodeState", "NodeConfiguration", "Node", "ClusterPKI",
-            "HighAvailability", "Backup", "NodeProcesses", "Lifecycle", "Migration", "Upgrade", "Hosting",
-            "Diagnostics", "Envtest", "MartletCommands", "Benchmarks", "ClientSession", "History", "Why",
-            "CommandLineTool",
+            "HighAvailability", "Backup", "NodeProcesses", "Lifecycle", "Migration", "Upgrade", "Diagnostics",
+            "Machines", "LocalClusters", "Hosting", "Envtest", "MartletCommands", "Benchmarks", "ClientSession",
+            "History", "Why", "CommandLineTool",
         ],
         ["martlet", "mctl", "containerd-shim-martlet-v1", "martlet-bench", "informer-bench", "protoc-gen-martlet"],
     ]

@@ -12,7 +12,7 @@ package struct BackupVerification {
         self.keyFile = keyFile
     }
 
-    /// Reads the whole backup, and returns a line that says what it holds, after any warning about its key.
+    /// Reads the whole backup, and returns an event that says what it holds, after any warning about its key.
     /// - Throws: `BootstrapError` if any part of it could not be restored.
     package func run() async throws -> [ConsoleEvent] {
         let key = try self.keyFile.map(BackupKey.init)

@@ -49,7 +49,9 @@ package struct CertificateRenewal {
     }
 
     private var files: [FileVersion?] {
-        (self.identity.paths + [self.identity.options.hostNames?.path].compactMap(\.self)).map(FileVersion.init(of:))
+        (self.identity.paths + [NodePlacement(self.identity.options).publishedNames?.path].compactMap(\.self)).map(
+            FileVersion.init(of:)
+        )
     }
 
     /// False if the last verification is recent, found all well, and no file has changed since.

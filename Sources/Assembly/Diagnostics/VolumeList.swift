@@ -31,7 +31,6 @@ package struct VolumeList: Encodable {
 
     /// Asks all nodes, and prints their copies.
     package static func print(_ options: ClusterOptions, output: DiagnosticOutput, logger: Logger) async throws {
-        try VolumeReport.checkIsAvailable(options)
         let list = try await KubernetesClient.with(kubeconfig: options.kubeconfig, logger: logger) { client in
             let report = try await VolumeReport(options, measures: true, client: client)
             // The status reports a failure, which must not keep anybody from the volumes' copies.

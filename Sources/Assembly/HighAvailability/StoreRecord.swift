@@ -47,7 +47,7 @@ package struct StoreRecord: Sendable {
 
     /// The failure that keeps the store from being opened, as far as it can be told without trying.
     package func failure(of options: ClusterOptions) -> StoreFailure? {
-        guard options.runsStore, options.localShape == nil else { return nil }
+        guard options.runsStore else { return nil }
         let isIncomplete = !self.layout.hasStore && (options.hasStore || self.exists)
         if isIncomplete, self.isEmpty { return .missing }
         guard !options.forcesNewCluster else { return nil }

@@ -1,8 +1,8 @@
 internal import ArgumentParser
 internal import Backup
 internal import Core
-internal import Hosting
 internal import Lifecycle
+internal import LocalClusters
 internal import Reporting
 
 /// `martlet backup`: the store, the keys, the flags and the volumes in one archive.
@@ -56,8 +56,9 @@ struct BackupCommand: AsyncParsableCommand {
                 logger: self.logging.logger()
             )
             backup.retention = self.scheduledRetention
-            backup.isOfAllNodes = self.allNodes
-            try await backup.run(self.node.options())
+            let options = try self.node.options()
+            if self.allNodes { backup.nodes = try LocalCluster.containing(options)?.nodeOptions }
+            try await options.target.backUp(backup)
         }
     }
 

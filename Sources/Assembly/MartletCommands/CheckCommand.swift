@@ -1,5 +1,7 @@
 internal import ArgumentParser
 internal import Diagnostics
+internal import LocalClusters
+internal import NodeConfiguration
 internal import Supervision
 
 /// `martlet check`: the machine before a start, and the cluster after it.
@@ -22,11 +24,18 @@ struct CheckCommand: AsyncParsableCommand {
 
     func run() async throws {
         try HostRequirements.check()
-        let configuration = try self.node.configuration()
-        try await ClusterCheck(configuration, logger: self.logging.logger()).run(
-            output: self.output,
-            storage: self.storage
-        )
+        let check = ClusterCheck(try self.target(), logger: self.logging.logger())
+        try await check.run(output: self.output, storage: self.storage)
+    }
+
+    /// Returns the nodes that run in the flags' directories, or else those that the flags would start.
+    private func target() throws -> any CommandTarget {
+        var configuration = try self.node.configuration()
+        let installed = try? InstalledNode.options(in: configuration.dataDirectory).target
+        if let installed, installed.isRunning { return installed }
+        try configuration.assume(configuration.savedRole)
+        try configuration.avoidHostNetworks()
+        return try configuration.options().target
     }
 }
 

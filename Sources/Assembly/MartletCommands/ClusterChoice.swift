@@ -1,5 +1,5 @@
-internal import Hosting
 internal import Linux
+internal import LocalClusters
 internal import NodeState
 internal import Reporting
 

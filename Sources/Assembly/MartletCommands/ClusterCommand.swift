@@ -1,5 +1,5 @@
 internal import ArgumentParser
-internal import Hosting
+internal import LocalClusters
 internal import Reporting
 
 /// `martlet cluster`: named clusters for development and tests. Its commands are synchronous, since they fork.

@@ -1,6 +1,7 @@
 internal import ArgumentParser
 internal import Documents
 internal import Lifecycle
+internal import LocalClusters
 internal import Migration
 internal import NodeConfiguration
 internal import Reporting
@@ -48,7 +49,11 @@ struct ConfigCommand: AsyncParsableCommand {
         @Argument(help: "A file to check in place of the node's own configuration file.") var file: String?
         @OptionGroup var node: InstalledNodeFlag
 
-        func run() async throws { try SettingsEditor(dataDirectory: self.node.dataDir).validate(file: self.file) }
+        func run() async throws {
+            try SettingsEditor(dataDirectory: self.node.dataDir).validate(file: self.file) { options, changed in
+                try options.target.checkFitsWhatIsThere(changed: changed)
+            }
+        }
     }
 
     struct Explain: AsyncParsableCommand {

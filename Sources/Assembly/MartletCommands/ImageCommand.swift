@@ -1,7 +1,7 @@
 internal import ArgumentParser
-internal import Hosting
 internal import Lifecycle
 internal import Linux
+internal import LocalClusters
 internal import NodeConfiguration
 internal import Reporting
 internal import Runtime

@@ -1,5 +1,6 @@
 internal import ArgumentParser
 internal import Lifecycle
+internal import LocalClusters
 internal import NodeConfiguration
 
 /// `martlet kubeconfig`: access to the cluster for another machine, another person, or the invoking user.
@@ -40,6 +41,7 @@ struct KubeconfigCommand: AsyncParsableCommand {
     }
 
     func run() async throws {
+        let options = try self.node.options()
         try await KubeconfigExport(
             merge: self.merge,
             server: self.server,
@@ -48,6 +50,6 @@ struct KubeconfigCommand: AsyncParsableCommand {
             namespace: self.namespace,
             validity: self.validity,
             logger: self.logging.logger()
-        ).run(self.node.options())
+        ).run(options, at: options.target.apiEndpoint)
     }
 }

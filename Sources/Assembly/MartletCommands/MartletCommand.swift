@@ -1,6 +1,7 @@
 package import ArgumentParser
 internal import Hosting
 internal import Linux
+internal import LocalClusters
 internal import Logging
 internal import Logs
 internal import NodeState

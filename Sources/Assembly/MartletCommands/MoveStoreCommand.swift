@@ -1,8 +1,10 @@
 internal import ArgumentParser
 internal import Linux
+internal import LocalClusters
 internal import Migration
 internal import Node
 internal import NodeConfiguration
+internal import Reporting
 internal import Settings
 
 /// `martlet move-store`: takes a cluster's objects to an external etcd, or back.
@@ -23,7 +25,11 @@ struct MoveStoreCommand: AsyncParsableCommand {
     @OptionGroup var logging: LoggingFlags
 
     func run() async throws {
-        let directory = try self.node.nodeOptions().dataDirectory
+        let options = try self.node.nodeOptions()
+        guard try LocalCluster.containing(options) == nil else {
+            throw BootstrapError(.badOption, "a cluster that was made with --nodes always uses the built-in store")
+        }
+        let directory = options.dataDirectory
         var given = NodeDocument()
         given[\.$dataDirectory] = directory
         for (flag, text) in self.store.texts {

@@ -1,6 +1,8 @@
 internal import ArgumentParser
 internal import Lifecycle
 internal import Linux
+internal import LocalClusters
+internal import Machines
 internal import Reporting
 
 /// `martlet node`: lists and adds the nodes of `martlet up --nodes`, and injects failures into them.
@@ -107,7 +109,7 @@ struct NodeCommand: AsyncParsableCommand {
 
         @OptionGroup var choice: Choice
 
-        func run() async throws { try self.choice.find().node.pause() }
+        func run() async throws { try self.choice.find().node.machine.pause() }
     }
 
     struct Disconnect: AsyncParsableCommand {
@@ -115,7 +117,7 @@ struct NodeCommand: AsyncParsableCommand {
 
         @OptionGroup var choice: Choice
 
-        func run() async throws { try await self.choice.find().node.disconnect() }
+        func run() async throws { try await self.choice.find().node.port.disconnect() }
     }
 
     struct Start: AsyncParsableCommand {

@@ -1,5 +1,6 @@
 internal import ArgumentParser
 internal import Lifecycle
+internal import LocalClusters
 internal import Logging
 internal import NodeConfiguration
 internal import Reporting
@@ -52,6 +53,7 @@ struct NodeLogsCommand: AsyncParsableCommand {
         let query = try LogQuery(lines: lines, component: self.component, since: self.since)
         try HostRequirements.check()
         let options = try InstalledNode.locate(in: self.cluster.dataDir) ?? self.cluster.options()
+        try options.target.checkHasLog(for: query)
         let log = NodeLog(options)
         let console = Console()
         guard let name = self.setLevel else { return try await log.show(query, follows: self.follow, on: console) }

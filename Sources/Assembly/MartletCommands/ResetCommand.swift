@@ -1,6 +1,6 @@
 internal import ArgumentParser
-internal import Hosting
 internal import Lifecycle
+internal import LocalClusters
 internal import Node
 internal import NodeConfiguration
 internal import Reporting
@@ -33,7 +33,7 @@ struct ResetCommand: AsyncParsableCommand {
         let console = Console()
         let plan = try ResetPlan(options)
         if plan.isEmpty, options.dataDirectory == SettingsFile.dataDirectory { try SettingsFile.checkDefault() }
-        if let directory = IsolatedCluster.directory {
+        if let directory = PrivateNetwork.userDirectory {
             console.line("This cluster runs without root. Its /etc and /var are not the machine's: see \(directory).")
         }
         let deletesVolumes = try self.removal.value.ask(
@@ -44,6 +44,6 @@ struct ResetCommand: AsyncParsableCommand {
         let logger = self.logging.logger()
         let teardown = ClusterTeardown(options: options, plan: plan, as: operation, console: console, logger: logger)
         try await teardown.leaveStore(force: self.removal.confirmation.force)
-        try await teardown.reset(deletingVolumes: deletesVolumes)
+        try await teardown.includingLocalNodes.reset(deletingVolumes: deletesVolumes, keepsProgram: true)
     }
 }

@@ -1,6 +1,7 @@
 internal import ArgumentParser
 internal import Core
 internal import Lifecycle
+internal import LocalClusters
 internal import Reporting
 internal import Supervision
 
@@ -44,6 +45,8 @@ struct RestoreCommand: AsyncParsableCommand {
             confirmation: self.confirmation.value,
             logger: self.logging.logger()
         )
-        try await BootstrapError.advising { try await restore.run(self.node.configuration(setsUpAnew: true)) }
+        try await BootstrapError.advising {
+            try await restore.runOnTarget(self.node.configuration(setsUpAnew: true))
+        }
     }
 }

@@ -1,5 +1,6 @@
 internal import ArgumentParser
 internal import Lifecycle
+internal import LocalClusters
 internal import NodeConfiguration
 internal import Reporting
 internal import Settings

@@ -1,5 +1,7 @@
 internal import ArgumentParser
 internal import Diagnostics
+internal import LocalClusters
+internal import NodeConfiguration
 
 extension DiagnosticOutput: ExpressibleByArgument {}
 
@@ -20,8 +22,10 @@ struct StatusCommand: AsyncParsableCommand {
     @OptionGroup var logging: LoggingFlags
 
     func run() async throws {
-        try await StatusCollector(dataDirectory: self.cluster.dataDir, logger: self.logging.logger()).run(
-            output: self.output
-        )
+        let directory = self.cluster.dataDir
+        // The status says so if the directory's disk is away.
+        let isAway = DataDiskRecord(dataDirectory: directory).finding != nil
+        let options = try isAway ? ClusterOptions(dataDirectory: directory) : InstalledNode.options(in: directory)
+        try await options.target.printStatus(as: self.output, logger: self.logging.logger())
     }
 }

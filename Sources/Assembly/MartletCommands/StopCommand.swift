@@ -1,5 +1,6 @@
 internal import ArgumentParser
 internal import Lifecycle
+internal import LocalClusters
 internal import Node
 internal import NodeConfiguration
 internal import Reporting
@@ -38,11 +39,13 @@ struct StopCommand: AsyncParsableCommand {
         let logger = self.logging.logger()
         // The machine goes down whatever owns the node, and the pods would then lose their grace periods.
         guard !self.shutdown else {
-            return try await ClusterTeardown(options: options, plan: plan, console: console, logger: logger).shutDown()
+            return try await ClusterTeardown(options: options, plan: plan, console: console, logger: logger)
+                .includingLocalNodes
+                .shutDown()
         }
         try await NodeOperation.run(.stop, in: options.dataDirectory) { operation in
             try await ClusterTeardown(options: options, plan: plan, as: operation, console: console, logger: logger)
-                .stop(includingPods: self.all)
+                .includingLocalNodes.stop(includingPods: self.all)
         }
     }
 }

@@ -1,5 +1,6 @@
 internal import ArgumentParser
 internal import Diagnostics
+internal import LocalClusters
 internal import NodeConfiguration
 
 /// `martlet support-bundle`: an archive for a bug report.
@@ -20,6 +21,6 @@ struct SupportBundleCommand: AsyncParsableCommand {
 
     func run() async throws {
         let options = try InstalledNode.options(in: self.cluster.dataDir)
-        try await SupportBundle(options, logger: self.logging.logger()).write(to: self.path)
+        try await SupportBundle(options.target, logger: self.logging.logger()).write(to: self.path)
     }
 }

@@ -5,6 +5,7 @@ internal import Hosting
 internal import KubernetesAPI
 internal import Lifecycle
 internal import Linux
+internal import LocalClusters
 internal import Logging
 internal import Node
 internal import NodeConfiguration
@@ -35,13 +36,14 @@ extension UpCommand {
             try self.start(options, configuration, logger: logger)
         } shutDown: { [options] in
             let plan = try ResetPlan(options)
-            try await ClusterTeardown(options: options, plan: plan, console: Console(), logger: logger).shutDown()
+            try await ClusterTeardown(options: options, plan: plan, console: Console(), logger: logger)
+                .includingLocalNodes.shutDown()
         }
     }
 
     private func check(_ options: ClusterOptions) throws {
         if self.sample {
-            guard self.detach || options.localShape != nil else {
+            guard self.detach || LocalCluster(options) != nil else {
                 throw BootstrapError(.badOption, "--sample needs --detach")
             }
             guard !options.isWorker, options.externalRuntime == nil else {
@@ -50,6 +52,12 @@ extension UpCommand {
         }
         guard !self.forceNewCluster || options.runsStore else {
             throw BootstrapError(.badOption, "--force-new-cluster needs a control plane with the built-in store")
+        }
+        if self.forceNewCluster, LocalCluster(options) != nil {
+            throw BootstrapError(
+                .badOption,
+                "--force-new-cluster is for one node: run it there, with `martlet node exec`"
+            )
         }
         try options.checkIsSameNode()
     }

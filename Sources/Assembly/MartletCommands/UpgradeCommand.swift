@@ -3,6 +3,7 @@ internal import Core
 internal import Hosting
 internal import Lifecycle
 internal import Linux
+internal import LocalClusters
 internal import Node
 internal import NodeConfiguration
 internal import NodeState

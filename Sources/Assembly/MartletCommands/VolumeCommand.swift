@@ -1,6 +1,9 @@
 internal import ArgumentParser
 internal import Diagnostics
 internal import Lifecycle
+internal import LocalClusters
+internal import Node
+internal import NodeConfiguration
 
 /// `martlet volume`: the volumes of the built-in StorageClass.
 struct VolumeCommand: AsyncParsableCommand {
@@ -23,7 +26,7 @@ struct VolumeCommand: AsyncParsableCommand {
         @OptionGroup var logging: LoggingFlags
 
         func run() async throws {
-            try await VolumeList.print(self.node.options(), output: self.output, logger: self.logging.logger())
+            try await VolumeList.print(self.node.volumeOptions(), output: self.output, logger: self.logging.logger())
         }
     }
 
@@ -42,7 +45,7 @@ struct VolumeCommand: AsyncParsableCommand {
 
         func run() async throws {
             try await VolumeRecovery(claim: self.claim, copy: self.copy, confirmation: self.confirmation.value)
-                .run(self.node.options(), logger: self.logging.logger())
+                .run(self.node.volumeOptions(), logger: self.logging.logger())
         }
     }
 
@@ -65,8 +68,13 @@ struct VolumeCommand: AsyncParsableCommand {
         }
 
         func run() async throws {
-            let options = try self.node.options()
-            let erasure = VolumeErasure(options, confirmation: self.confirmation.value, logger: self.logging.logger())
+            let options = try self.copy == nil ? self.node.options() : self.node.volumeOptions()
+            let erasure = VolumeErasure(
+                options,
+                nodes: options.target.nodeOptions,
+                confirmation: self.confirmation.value,
+                logger: self.logging.logger()
+            )
             guard let copy else { return try await erasure.eraseKept(of: self.claim) }
             try await erasure.erase(copy: copy)
         }
@@ -95,9 +103,18 @@ struct VolumeCommand: AsyncParsableCommand {
                 claim: names.count == 2 ? names[1] : self.claim,
                 in: hasNamespace ? names[0] : self.namespace,
                 to: self.to,
-                options: self.node.options(),
+                options: self.node.volumeOptions(),
                 logger: self.logging.logger()
             )
         }
+    }
+}
+
+extension InstalledNodeFlag {
+    /// Returns the options, if the nodes can be asked about their volumes from here.
+    fileprivate func volumeOptions() throws -> ClusterOptions {
+        let options = try self.options()
+        try VolumeReport.checkIsAvailable(options, isRunning: options.target.isRunning)
+        return options
     }
 }

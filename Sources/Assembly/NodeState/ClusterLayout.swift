@@ -14,6 +14,8 @@ package struct ClusterLayout: Hashable, Sendable {
     package static let formerSettingsName = "node-flags"
     /// The directory that a cluster in namespaces shares with slirp4netns. It exists only inside of them.
     package static let privateNetworkDirectory = "/var/lib/martlet-network"
+    /// The usual directory of the programs that a released `martlet` carries.
+    package static let bundleDirectory = "/var/lib/martlet-bundle"
     /// The directory of the log of a node that has the default state directory.
     package static let logDirectory = "/var/log/martlet"
     /// The name of the built-in network's CNI configuration file.
@@ -30,6 +32,12 @@ package struct ClusterLayout: Hashable, Sendable {
     package init(dataDirectory: String, stateDirectory: String) {
         self.dataDirectory = dataDirectory
         self.stateDirectory = stateDirectory
+    }
+
+    /// Returns the data directory of the host that a local node with this data directory would have.
+    package static func host(of directory: String) -> String? {
+        let nodes = Files.parent(directory)
+        return nodes.hasSuffix("/nodes") ? Files.parent(nodes) : nil
     }
 
     /// Returns the layouts of the local nodes that have a directory in this one. Blocks.

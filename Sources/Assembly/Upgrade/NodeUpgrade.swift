@@ -220,7 +220,7 @@ package struct NodeUpgrade {
         return copy
     }
 
-    static func version(of program: String) async throws -> (text: String, minor: Int) {
+    package static func version(of program: String) async throws -> (text: String, minor: Int) {
         let output: String
         do {
             output = try await withStepTimeout(program) { try await Program(path: program).output(["--version"]) }

@@ -2,7 +2,7 @@ import Documents
 import Settings
 import Testing
 
-@testable import Hosting
+@testable import LocalClusters
 @testable import NodeConfiguration
 @testable import NodeState
 @testable import Reporting

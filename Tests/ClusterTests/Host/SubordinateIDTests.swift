@@ -1,7 +1,7 @@
 import Linux
 import Testing
 
-@testable import Hosting
+@testable import Machines
 
 /// The reading of /etc/subuid.
 struct SubordinateIDTests {

@@ -9,6 +9,7 @@ import Testing
 
 @testable import DesiredObjects
 @testable import Lifecycle
+@testable import LocalClusters
 @testable import Node
 @testable import NodeConfiguration
 @testable import NodeState

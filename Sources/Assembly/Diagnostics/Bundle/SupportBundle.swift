@@ -17,7 +17,8 @@ internal import Supervision
 /// It is made from a list of what goes in, never from a directory: keys, kubeconfigs, the store, the audit log, the
 /// pods' logs and specs, ConfigMaps and Secrets are not read at all. All text also passes through `Redaction`.
 package struct SupportBundle: Sendable {
-    private typealias Entry = (name: String, text: String)
+    /// A file of the archive.
+    package typealias Entry = (name: String, text: String)
 
     private static let bytesMax = 16 << 20
     private static let logLinesMax = 10_000
@@ -33,11 +34,13 @@ package struct SupportBundle: Sendable {
         ("machine/disks", "df -lTh"), ("machine/processes", "ps -eo pid,ppid,stat,etime,time,rss,comm"),
     ]
 
+    private let subject: any DiagnosticSubject
     private let node: NodeQuestions
 
-    /// Refers to the node that has these options.
-    package init(_ options: ClusterOptions, logger: Logger) {
-        self.node = NodeQuestions(options: options, logger: logger)
+    /// Refers to nodes, which need not run.
+    package init(_ subject: any DiagnosticSubject, logger: Logger) {
+        self.subject = subject
+        self.node = NodeQuestions(options: subject.options, logger: logger)
     }
 
     /// Writes the archive, which only its owner can read. A part that cannot be gathered holds the error instead.
@@ -69,21 +72,20 @@ package struct SupportBundle: Sendable {
     }
 
     private func entries() async -> [Entry] {
-        async let status = StatusCollector(self.node.options, logger: self.node.logger).status()
+        async let status = self.subject.status(logger: self.node.logger)
         async let objects = self.objects()
-        var entries = await Self.files(of: self.node.options, on: nil)
-        for local in LocalCluster(self.node.options)?.nodes ?? [] {
-            entries += await Self.files(of: local.options, on: local).map {
-                ("nodes/\(local.name)/\($0.name)", $0.text)
-            }
-        }
+        let entries = await self.subject.supportFiles()
         let report = await status
         let json = (try? DiagnosticOutput.json(report)) ?? ""
         return await [("status.txt", report.lines.joined(separator: "\n")), ("status.json", json)] + objects + entries
     }
 
-    /// - Parameter local: the machine of namespaces on which the commands run; nil for the host.
-    private static func files(of options: ClusterOptions, on local: LocalNode?) async -> [Entry] {
+    /// Returns the settings, logs and rules of one machine.
+    /// - Parameter entering: turns a command into one that runs on that machine, if it is not this one.
+    package static func files(
+        of options: ClusterOptions,
+        entering: @escaping @Sendable ([String]) throws -> [String] = { $0 }
+    ) async -> [Entry] {
         let layout = ClusterLayout(options)
         // A shell command can hold a credential in any form.
         let flags = (DirectoryMarker.read(in: options.dataDirectory)?.record.flags ?? [:]).map {
@@ -97,7 +99,7 @@ package struct SupportBundle: Sendable {
         }
         return entries
             + (await Self.commands.mapAtOnce { name, command in
-                let text = await Self.attempt { try await Self.output(of: command, on: local) }
+                let text = await Self.attempt { try await Self.output(of: command, entering: entering) }
                 return ("\(name).txt", "$ \(command)\n\(text)")
             })
     }
@@ -106,7 +108,7 @@ package struct SupportBundle: Sendable {
         try await NodeLog(options).entries(LogQuery(lines: Self.logLinesMax)).map(\.text).joined(separator: "\n")
     }
 
-    private static func output(of command: String, on local: LocalNode?) async throws -> String {
+    private static func output(of command: String, entering: ([String]) throws -> [String]) async throws -> String {
         var words = command.split(separator: " ").map(String.init)
         // Asking for the tables of a kind of iptables that is not in use would load its modules.
         if words[0].contains("-legacy"),
@@ -114,7 +116,7 @@ package struct SupportBundle: Sendable {
         {
             return ""
         }
-        if let local { words = ["nsenter"] + (try local.entering(words)) }
+        words = try entering(words)
         guard let program = Program(words[0]) else { return "\(words[0]) is not installed" }
         let outcome = try await program.outcome(Array(words.dropFirst()), outputBytesMax: Self.bytesMax)
         return String(decoding: outcome.output + outcome.errors, as: UTF8.self)

@@ -1,7 +1,7 @@
-internal import Reporting
+package import Reporting
 
 /// The result of one thing that `martlet check` or `martlet status` has tried.
-struct CheckResult: Codable, Sendable {
+package struct CheckResult: Codable, Sendable {
     /// The outcome. Only `failed` needs attention.
     enum Outcome: String, Codable, Sendable {
         case passed, skipped, failed
@@ -21,14 +21,16 @@ struct CheckResult: Codable, Sendable {
     var detail = ""
     var findings: [Finding] = []
 
-    init(_ name: String, _ detail: String = "", findings: [Finding]) {
+    /// Makes the result of a check that has run. It has passed if there are no findings.
+    package init(_ name: String, _ detail: String = "", findings: [Finding]) {
         self.name = name
         self.detail = detail
         self.findings = findings
         self.outcome = findings.isEmpty ? .passed : .failed
     }
 
-    init(_ name: String, _ detail: String = "", finding: Finding?) {
+    /// The same, for a check that has at most one finding.
+    package init(_ name: String, _ detail: String = "", finding: Finding?) {
         self.init(name, detail, findings: finding.map { [$0] } ?? [])
     }
 

@@ -3,7 +3,7 @@ internal import Core
 internal import Lifecycle
 internal import Linux
 package import Logging
-package import NodeConfiguration
+internal import NodeConfiguration
 internal import NodeState
 internal import Reporting
 internal import Signals
@@ -11,33 +11,20 @@ internal import Supervision
 
 /// Examines the machine before a start, and the cluster after it (`martlet check`).
 package struct ClusterCheck: Sendable {
+    private let subject: any DiagnosticSubject
     private let node: NodeQuestions
 
-    /// Refers to the node that runs in the configuration's directories, or else to the one that it would start.
-    package init(_ configuration: ClusterConfiguration, logger: Logger) throws {
-        try HostRequirements.check()
-        let installed = try? InstalledNode.options(in: configuration.dataDirectory)
-        if let installed, Self.isRunning(installed) {
-            self.node = NodeQuestions(options: installed, logger: logger)
-            return
-        }
-        var configuration = configuration
-        try configuration.assume(configuration.savedRole)
-        try configuration.avoidHostNetworks()
-        self.node = NodeQuestions(options: try configuration.options(), logger: logger)
-    }
-
-    private static func isRunning(_ options: ClusterOptions) -> Bool {
-        LocalCluster(options)?.nodes.contains { $0.holder != nil }
-            ?? (ProcessLock.holder(path: ClusterLayout(options).pidFile) != nil)
+    /// Refers to nodes that run, or to those that a start would make.
+    package init(_ subject: any DiagnosticSubject, logger: Logger) {
+        self.subject = subject
+        self.node = NodeQuestions(options: subject.options, logger: logger)
     }
 
     /// Prints the results. Throws an `ExitStatus` if a check has failed, or after a signal, once its pods are deleted.
     /// - Parameter storage: the drivers whose needs are checked, beside those that run on this node.
     package func run(output: DiagnosticOutput, storage: [StorageEngine]) async throws {
-        let options = self.node.options
         let console = Console()
-        let isRunning = Self.isRunning(options)
+        let isRunning = self.subject.isRunning
         if output == .text {
             console.line(isRunning ? "Checking the cluster" : "No cluster runs here: checking the machine for a start")
         }
@@ -46,7 +33,7 @@ package struct ClusterCheck: Sendable {
         let checks = try await race {
             let running = isRunning ? await StorageEngine.running(on: self.node) : []
             let engines = StorageEngine.allCases.filter((storage + running).contains)
-            return await (isRunning ? self.afterStart() : self.beforeStart())
+            return await (isRunning ? self.subject.checks(logger: self.node.logger) : self.beforeStart())
                 + engines.map { $0.check(of: StorageHost()) }
         } against: {
             for await number in signals { throw ExitStatus(128 + number) }
@@ -63,15 +50,14 @@ package struct ClusterCheck: Sendable {
         let options = self.node.options
         let causes = NetworkCauses(options: options, host: HostFacts(options, isRunning: false))
         async let targets = ProbeTargets(causes)
-        let findings = await Preflight(options: options).findings(isRunning: false) + causes.host.findings
-        let blockers = await StartBlockers(options: options, logger: self.node.logger).findings(isRunning: false)
-        let machine = CheckResult("machine", "programs, kernel, ports, disks, files", findings: findings + blockers)
+        let findings = await self.subject.startBlockers(logger: self.node.logger) + causes.host.findings
+        let machine = CheckResult("machine", "programs, kernel, ports, disks, files", findings: findings)
         return await [machine, targets.nameServers]
     }
 
-    private func afterStart() async -> [CheckResult] {
-        if let cluster = LocalCluster(self.node.options) { return await self.checks(on: cluster) }
-        let status = await StatusCollector(self.node.options, logger: self.node.logger).status()
+    /// Tries the cluster from the node on this machine.
+    func checksOfNode() async -> [CheckResult] {
+        let status = await self.subject.status(logger: self.node.logger)
         let causes = NetworkCauses(self.node.options, host: status.host)
         let targets = Task { await ProbeTargets(causes) }
         var checks = [CheckResult("status", "machine, components, nodes, certificates", findings: status.attention)]
@@ -102,18 +88,5 @@ package struct ClusterCheck: Sendable {
             let result = await NetworkChecks.largePackets(mtu, from: nil, to: (name, address), causes: causes)
             return result.finding.map { (name, $0) }
         }.compactMap(\.self)
-    }
-
-    /// Checks from the first control plane that runs, which reaches all nodes, and adds the status of all machines.
-    private func checks(on cluster: LocalCluster) async -> [CheckResult] {
-        let status = await StatusCollector(self.node.options, logger: self.node.logger).status()
-        let own = [CheckResult("status", "\(cluster.nodes.count) nodes", findings: status.attention)]
-        guard let node = cluster.nodes.first(where: { $0.isControlPlane && $0.name == status.name }) else { return own }
-        do {
-            let checks: [CheckResult] = try await node.report(of: "check", within: .seconds(180))
-            return own + checks.dropFirst()
-        } catch {
-            return own + [CheckResult("pods", finding: node.silence(error))]
-        }
     }
 }

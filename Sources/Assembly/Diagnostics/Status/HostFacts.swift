@@ -1,17 +1,16 @@
 internal import Core
 internal import Glibc
-internal import Hosting
 internal import Lifecycle
 internal import Linux
 internal import Node
-internal import NodeConfiguration
+package import NodeConfiguration
 internal import NodeState
 internal import Proxy
-internal import Reporting
+package import Reporting
 internal import Transport
 
 /// The state of the machine that a node depends on. `init(_:isRunning:)` gathers it, and `findings` judges it.
-struct HostFacts: Codable, Sendable {
+package struct HostFacts: Codable, Sendable {
     /// The file system of one of the node's directories.
     struct Disk: Codable, Sendable {
         var path: String
@@ -52,7 +51,7 @@ struct HostFacts: Codable, Sendable {
     var httpProxy: String?
 
     /// The problems that stop the pods' packets, and that therefore explain a failed probe.
-    var networkFindings: [Finding] {
+    package var networkFindings: [Finding] {
         var findings = self.disabledSysctls.map { name in
             let isBridge = name.hasPrefix("net.bridge.")
             return Finding(
@@ -149,7 +148,7 @@ extension HostFacts {
         self.trackedConnectionsMax = Self.sysctl("net.netfilter.nf_conntrack_max") ?? 0
         self.missingCgroupControllers = KernelRequirements.missingControllers
         self.bundle = try? BundledFiles.directory(restoringLostFiles: true)
-        self.userDirectory = IsolatedCluster.directory
+        self.userDirectory = PrivateNetwork.userDirectory
         let links = (try? HostLinks().links) ?? [:]
         self.uplink = links.first { $0.value.addresses.contains(options.nodeAddress) }?.key
         self.uplinkMTU = self.uplink.flatMap { links[$0]?.mtu }
@@ -185,7 +184,7 @@ extension HostFacts {
     }
 
     /// Gathers the facts, and gives a running node a moment to put its rule back into a firewall that was just loaded.
-    static func settled(_ options: ClusterOptions, isRunning: Bool) async -> HostFacts {
+    package static func settled(_ options: ClusterOptions, isRunning: Bool) async -> HostFacts {
         var facts = HostFacts()
         _ = try? await becomesTrue(within: NodeContext.followInterval * 1.5, every: NodeContext.followInterval / 8) {
             facts = HostFacts(options, isRunning: isRunning)

@@ -117,7 +117,7 @@ extension NodeStatus {
 
     private var deletionFindings: [Finding] {
         guard self.isNodeDeleted else { return [] }
-        let removal: SuggestedCommand = self.remedies.isLocalNode ? .removeNode(self.name) : .reset
+        let removal = self.remedies.removal
         let cause = "it was deleted, or is not in a restored backup. If it is to stay away, run \(command: removal)"
         return [
             Finding(.nodeDeleted, "the cluster has no Node \(self.name)", cause: cause, steps: self.remedies.restart)

@@ -1,13 +1,13 @@
 internal import ClusterPKI
 internal import Core
 internal import Documents
-internal import NodeConfiguration
-internal import NodeState
-internal import Reporting
+package import NodeConfiguration
+package import NodeState
+package import Reporting
 internal import Supervision
 
 /// The state of a node and its cluster, as `martlet status -o json` prints it. Times are seconds since the epoch.
-struct NodeStatus: Codable, Sendable {
+package struct NodeStatus: Codable, Sendable {
     /// A Node of the cluster.
     struct Node: Codable, Sendable {
         var name: String
@@ -45,7 +45,8 @@ struct NodeStatus: Codable, Sendable {
         var containers: [String: String]
     }
 
-    var name: String
+    /// The node's name.
+    package var name: String
     var role: String
     var address: String
     var version = ProgramVersion.text
@@ -88,7 +89,7 @@ struct NodeStatus: Codable, Sendable {
     /// The number of objects from each file of the manifests directory; nil if there are none.
     var manifests: [String: Int]?
     /// The ports of the host that lead to the nodes; nil except in a cluster of local nodes.
-    var publishedPorts: [PublicationRecord.Entry]?
+    package var publishedPorts: [PublicationRecord.Entry]?
     var host = HostFacts()
     /// The pods on this node. They are listed only while the API does not serve.
     var pods: [Pod]?
@@ -102,5 +103,24 @@ struct NodeStatus: Codable, Sendable {
     var checks: [CheckResult]?
     /// The facts that the commands in remedies are made of.
     var remedies = Remedies()
-    var attention: [Finding] = []
+    /// All that is wrong, each with its remedy.
+    package var attention: [Finding] = []
+}
+
+extension NodeStatus {
+    /// Makes a status that has only the node's name, role and address.
+    init(_ options: ClusterOptions) {
+        let now = SystemWallClock().now().secondsSinceEpoch
+        self.init(name: options.nodeName, role: options.role.rawValue, address: options.nodeAddress, time: now)
+    }
+
+    /// Merges the statuses of the nodes on one host: that of the first which has an API gets the pods of all.
+    package init(merging all: [NodeStatus], on host: HostFacts, of options: ClusterOptions) {
+        self = all.first { $0.process != nil && $0.apiFailure == nil } ?? all.first ?? NodeStatus(options)
+        if self.pods != nil { self.pods = all.flatMap { $0.pods ?? [] } }
+        if self.stuckPods != nil { self.stuckPods = all.flatMap { $0.stuckPods ?? [] } }
+        self.lastCrash = all.compactMap(\.lastCrash).max { $0.time < $1.time }
+        self.host.firewalls = host.firewalls
+        self.host.httpProxy = host.httpProxy
+    }
 }

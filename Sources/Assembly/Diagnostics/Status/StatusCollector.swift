@@ -9,9 +9,9 @@ internal import KubernetesAPI
 internal import KubernetesClient
 internal import Lifecycle
 internal import Linux
-package import Logging
+internal import Logging
 internal import Node
-package import NodeConfiguration
+internal import NodeConfiguration
 internal import NodeState
 internal import Reporting
 internal import Runtime
@@ -21,46 +21,18 @@ internal import Supervision
 internal import Transport
 
 /// Gathers the status of this machine's node (`martlet status`). All servers are asked at the same time.
-package struct StatusCollector: Sendable {
+struct StatusCollector: Sendable {
     private let node: NodeQuestions
 
     private var options: ClusterOptions { self.node.options }
 
     /// Refers to the node that has these options.
-    package init(_ options: ClusterOptions, logger: Logger) {
+    init(_ options: ClusterOptions, logger: Logger) {
         self.node = NodeQuestions(options: options, logger: logger)
     }
 
-    /// Refers to the node in a data directory, also while that directory's disk is away.
-    /// - Throws: `BootstrapError` if there is no such node.
-    package init(dataDirectory: String, logger: Logger) throws {
-        let isAway = DataDiskRecord(dataDirectory: dataDirectory).finding != nil
-        let options =
-            try isAway ? ClusterOptions(dataDirectory: dataDirectory) : InstalledNode.options(in: dataDirectory)
-        self.init(options, logger: logger)
-    }
-
-    /// Prints the status. Throws an `ExitStatus` if something needs attention.
-    package func run(output: DiagnosticOutput) async throws {
-        let status = await self.status()
-        Console().line(output == .json ? try DiagnosticOutput.json(status) : status.lines.joined(separator: "\n"))
-        guard status.attention.isEmpty else { throw DiagnosticOutput.attention }
-    }
-
-    func status() async -> NodeStatus {
-        var status = await self.collect()
-        let journal = OperationJournal(dataDirectory: self.options.dataDirectory)
-        let operations = journal.findings
-        // The operation on a cluster of --nodes stands for those that it runs on the nodes.
-        var effects: [Finding.Kind] = operations.isEmpty ? [] : [.operationRunning, .operationUnfinished]
-        if !operations.isEmpty, journal.precludesStart { effects.append(.stopped) }
-        status.attention = operations + status.attention.filter { !effects.contains($0.kind) }
-        return status
-    }
-
-    private func collect() async -> NodeStatus {
-        if let cluster = LocalCluster(self.options) { return await self.status(of: cluster) }
-        var status = self.blankStatus
+    func collect() async -> NodeStatus {
+        var status = NodeStatus(self.options)
         status.process = self.node.process
         let isRunning = status.process != nil
         status.lastBackup = await self.options.lastBackup()
@@ -141,43 +113,6 @@ package struct StatusCollector: Sendable {
             status.manifests = Dictionary(grouping: record.objects, by: \.file).mapValues(\.count)
         }
         return record.findings
-    }
-
-    private var blankStatus: NodeStatus {
-        let now = SystemWallClock().now().secondsSinceEpoch
-        let options = self.options
-        return NodeStatus(name: options.nodeName, role: options.role.rawValue, address: options.nodeAddress, time: now)
-    }
-
-    /// Returns the status of the first local node that has an API, with the findings of all of them.
-    private func status(of cluster: LocalCluster) async -> NodeStatus {
-        let reports = await cluster.nodes.mapAtOnce { node -> (status: NodeStatus?, findings: [Finding]) in
-            do {
-                let status: NodeStatus = try await node.report(of: "status", within: probeTimeLimit * 5)
-                return (status, status.attention.map { $0.on(node.name) })
-            } catch {
-                return (nil, [node.silence(error)])
-            }
-        }
-        let all = reports.compactMap(\.status)
-        var status = all.first { $0.process != nil && $0.apiFailure == nil } ?? all.first ?? self.blankStatus
-        if status.pods != nil { status.pods = all.flatMap { $0.pods ?? [] } }
-        if status.stuckPods != nil { status.stuckPods = all.flatMap { $0.stuckPods ?? [] } }
-        status.lastCrash = all.compactMap(\.lastCrash).max { $0.time < $1.time }
-        let host = await HostFacts.settled(self.options, isRunning: !all.isEmpty)
-        status.host.firewalls = host.firewalls
-        status.host.httpProxy = host.httpProxy
-        let record = PublicationRecord.read(self.node.layout)
-        status.publishedPorts = record?.entries
-        let start = [RemedyStep.martlet(.up(), in: self.options.dataDirectory)]
-        let cause = "the host's process has ended, which also keeps the host's firewall rules"
-        let ports =
-            record?.findings ?? [Finding(.portUnpublished, "no port is published", cause: cause, steps: start)]
-        let stopped = [Finding(.stopped, "the cluster is not running", steps: start)]
-        let isOff = cluster.nodes.allSatisfy { $0.holder == nil }
-        status.attention =
-            isOff ? stopped : host.networkFindings + ports + self.node.layout.damagedFiles + reports.flatMap(\.findings)
-        return status
     }
 
     private func addAnswers(to status: inout NodeStatus) async {

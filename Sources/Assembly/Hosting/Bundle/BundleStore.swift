@@ -1,6 +1,7 @@
 internal import Core
 internal import Glibc
 internal import Linux
+internal import NodeState
 internal import Reporting
 internal import Supervision
 internal import Synchronization
@@ -14,9 +15,10 @@ package final class BundleStore: Sendable {
     private static let lockName = "lock"
     /// The file that lists a bundle's paths.
     private static let listName = "files"
-    static let usualPlace = "/var/lib/martlet-bundle"
     /// The store of this machine.
-    static let shared = BundleStore(places: [BundleStore.usualPlace, "/opt/martlet-bundle", "/run/martlet-bundle"])
+    static let shared = BundleStore(places: [
+        ClusterLayout.bundleDirectory, "/opt/martlet-bundle", "/run/martlet-bundle",
+    ])
 
     /// The directories to choose from. The first in which programs can be written and run is used.
     private let places: [String]

@@ -1,6 +1,7 @@
 internal import Core
 internal import Glibc
 internal import Linux
+internal import Machines
 package import NodeConfiguration
 internal import NodeState
 internal import Reporting

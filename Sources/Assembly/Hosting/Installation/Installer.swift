@@ -1,6 +1,7 @@
 internal import Core
 package import Lifecycle
 internal import Linux
+internal import LocalClusters
 package import Logging
 package import Node
 package import NodeConfiguration
@@ -91,8 +92,8 @@ package struct Installer {
 
     private func checkCanStart(isRunning: Bool) async throws {
         try self.options.checkIsSameNode()
-        guard isRunning else { return try await Preflight(options: self.options).check() }
-        guard self.options.localShape == nil else {
+        guard isRunning else { return try await self.options.target.preflight.check() }
+        guard LocalCluster(self.options) == nil else {
             let remedy = "run `martlet install --no-start`, and then \(command: .upgrade())"
             throw BootstrapError(.badOption, "the local nodes would keep their program: \(remedy)")
         }
@@ -135,7 +136,11 @@ package struct Installer {
         let status = try await abandonable { try program.run(["up", "--detach"] + flags) }
         guard status == 0 else { throw ExitStatus(status) }
         guard path == InstalledFiles.program else { return }
-        if let unit = self.unit, !unit.isEnabled { try await unit.takeOver(console: self.console, logger: self.logger) }
+        if let unit = self.unit, !unit.isEnabled {
+            // The unit only starts local nodes, and leaves those alone that run.
+            let restartsNode = LocalCluster(self.options) == nil
+            try await unit.takeOver(restartsNode: restartsNode, console: self.console, logger: self.logger)
+        }
         try await OpenRCService(self.options)?.enable(console: self.console)
     }
 
@@ -150,7 +155,8 @@ package struct Installer {
 
     private static func checkIsInstalled() throws {
         guard !InstalledFiles.areThere else { return }
-        let remedy = "\(command: .reset) removes a cluster; then delete the program and \(BundleStore.usualPlace)"
+        let remedy =
+            "\(command: .reset) removes a cluster; then delete the program and \(ClusterLayout.bundleDirectory)"
         throw BootstrapError(.badOption, "`martlet install` has installed nothing here: \(remedy)")
     }
 
@@ -159,7 +165,7 @@ package struct Installer {
         try Self.checkIsInstalled()
         try await self.unit?.disable(console: self.console)
         try await OpenRCService(self.options)?.disable()
-        try await self.teardown(ResetPlan(self.options), as: operation).stop(includingPods: false)
+        try await self.teardown(ResetPlan(self.options), as: operation).includingLocalNodes.stop(includingPods: false)
         _ = try await self.removeFiles()
         self.console.line("Martlet is uninstalled. Its cluster stays in \(self.options.dataDirectory).")
     }
@@ -201,6 +207,9 @@ package struct Installer {
 
     private func reset(_ plan: ResetPlan, deletingVolumes: Bool, as operation: NodeOperation? = nil) async throws {
         try await self.unit?.disable(console: self.console)
-        try await self.teardown(plan, as: operation).reset(deletingVolumes: deletingVolumes, keepsProgram: false)
+        try await self.teardown(plan, as: operation).includingLocalNodes.reset(
+            deletingVolumes: deletingVolumes,
+            keepsProgram: false
+        )
     }
 }

@@ -3,7 +3,7 @@ internal import Controllers
 internal import Core
 internal import DesiredObjects
 package import Identity
-internal import KubernetesClient
+package import KubernetesClient
 package import Logging
 internal import Node
 package import NodeConfiguration
@@ -100,7 +100,7 @@ package struct ClusterInitialization {
 
     /// Returns the options, after checking them against what is already on the machine.
     private static func options(_ configuration: inout ClusterConfiguration) throws -> ClusterOptions {
-        guard configuration.savedRole == .single, configuration.saved.record.settings[\.localNodes.$count] == nil else {
+        guard !configuration.isInClusterOfSeveral else {
             throw BootstrapError(
                 .badOption,
                 "this machine is in a cluster already: \(command: .up(.detach)) starts it, "
@@ -127,14 +127,14 @@ package struct ClusterInitialization {
 
 extension ClusterInfo {
     /// Returns when other nodes can join a control plane that has just been started.
-    static func waitUntilPublished(_ client: KubernetesClient) async throws {
+    package static func waitUntilPublished(_ client: KubernetesClient) async throws {
         while (try? await ClusterInfo(client)) == nil { try await SystemWallClock().sleep(for: .milliseconds(20)) }
     }
 }
 
 extension ClusterOptions {
     /// Throws if the first node would take a whole pod CIDR.
-    func checkHasPodRangesForOtherNodes() throws {
+    package func checkHasPodRangesForOtherNodes() throws {
         for range in self.podRanges where range.prefixLength >= range.nodeMaskSize {
             let share = range.family == .ipv4 ? 24 : 120
             let remedy = "choose a /\(share - 8) or leave the flag out"

@@ -20,7 +20,7 @@ package struct LogQuery: Sendable {
     ]
 
     let lines: Int
-    let component: String?
+    package let component: String?
     private(set) var since: Instant?
 
     /// Checks the arguments of `martlet logs` that have these names. Throws `BootstrapError` for one that is not valid.

@@ -50,7 +50,6 @@ package struct NodeLog: Sendable {
     /// Sets the level of the running node's processes until its next start. Throws if the node is not running.
     /// - Parameter query: names the component; the others go back to the level that they were started with.
     package func setLevel(_ level: Logger.Level, for query: LogQuery) throws {
-        try self.checkHasComponent(of: query)
         guard ProcessLock.holder(path: self.layout.pidFile) != nil, Files.exists(self.layout.logLevel) else {
             throw BootstrapError(
                 .notReady,
@@ -82,7 +81,6 @@ package struct NodeLog: Sendable {
 
     /// Prints the last lines that the query admits, and then, if `follows` is true, the new ones until cancelled.
     package func show(_ query: LogQuery, follows: Bool, on console: Console) async throws {
-        try self.checkHasComponent(of: query)
         var file = LogFollower(path: self.layout.logFile, skipsPast: false)
         let past = try await self.journalLines(query)
         for entry in query.select(from: [file.newBytes(), past.bytes]) { console.line(entry.text) }
@@ -106,17 +104,6 @@ package struct NodeLog: Sendable {
             defer { group.cancelAll() }
             try await group.next()
         }
-    }
-
-    /// Throws if this is the host of local nodes, and the query is for more than the host's own process logs.
-    private func checkHasComponent(of query: LogQuery) throws {
-        guard let node = LocalCluster(self.options)?.nodes.first,
-            !LocalClusterReconciler.components.contains(query.component ?? "")
-        else { return }
-        throw BootstrapError(
-            .badOption,
-            "each node of this cluster has its own log: name one, as in --data-dir \(node.options.dataDirectory)"
-        )
     }
 
     /// The program and the arguments that print the node's lines of the journal; nil if it has none there.

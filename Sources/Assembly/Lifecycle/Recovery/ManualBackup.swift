@@ -18,15 +18,16 @@ internal import VolumeCopies
 /// One backup of a running control plane or of a worker's volumes, made on request (`martlet backup`).
 package struct ManualBackup {
     /// The file to write, or a directory to write one into.
-    private let path: String
+    package let path: String
     /// True if the local volumes are included.
-    private let volumes: Bool
-    private let keyFile: String?
+    package let volumes: Bool
+    /// The file with the recipients or the passphrase, if it is to be encrypted.
+    package let keyFile: String?
     private let logger: Logger
     /// The number of backups to keep, if this one is of the node's `BackupSeries`.
     package var retention: Int?
-    /// True if a local node includes the volumes of all nodes of its cluster.
-    package var isOfAllNodes = false
+    /// The nodes whose volumes belong into the backup; nil for just the one that makes it.
+    package var nodes: [ClusterOptions]?
 
     /// Takes the destination and the choices of the command line. Nothing is written before `run`.
     package init(path: String, volumes: Bool, keyFile: String?, logger: Logger) {
@@ -39,9 +40,8 @@ package struct ManualBackup {
     /// Writes the archive, and prints what it contains and what it lacks.
     /// - Throws: `BootstrapError` if the control plane is not running, or if the path holds something else.
     package func run(_ options: ClusterOptions) async throws {
-        if let cluster = LocalCluster(options) { return try await self.run(on: cluster.servingControlPlane()) }
         let store = try self.store(of: options)
-        let nodes = try self.nodes(with: options)
+        let nodes = self.nodes ?? [options]
         let key = try self.keyFile.map(BackupKey.encrypting)
         guard key != nil || !self.path.hasSuffix(".age") else {
             throw BootstrapError(.badOption, "\(self.path) would not be encrypted: give --key-file, or another name")
@@ -101,12 +101,6 @@ package struct ManualBackup {
         return store
     }
 
-    /// Returns the nodes whose volumes belong into the backup.
-    private func nodes(with options: ClusterOptions) throws -> [ClusterOptions] {
-        guard self.isOfAllNodes, let host = options.hostDirectory else { return [options] }
-        return try LocalCluster(installed: InstalledNode.options(in: host)).nodes.map(\.options)
-    }
-
     /// Returns the path of the archive, and the time of the backup in seconds since the epoch.
     private func destination(node: String, isEncrypted: Bool) throws -> (path: String, seconds: Int64) {
         let now = SystemWallClock().now()
@@ -131,13 +125,6 @@ package struct ManualBackup {
             throw BootstrapError(.badOption, "\(self.path) exists and is no backup: choose another name")
         }
         return (self.path, now.secondsSinceEpoch)
-    }
-
-    /// Runs the command in the network of a local node, where its store listens, but with the host's files.
-    private func run(on node: LocalNode) async throws {
-        let flags = (self.volumes ? ["--volumes"] : []) + (self.keyFile.map { ["--key-file=\($0)"] } ?? [])
-        let command = ["backup", "save", "--all-nodes", "--data-dir", node.options.dataDirectory]
-        try await node.martlet(command + flags + ["--", self.path], onlyNetwork: true).forEach(Console().emit)
     }
 
     /// Returns warnings about the cluster's local volumes that are not in the backup.

@@ -1,4 +1,4 @@
-internal import Backup
+package import Backup
 internal import ClusterPKI
 internal import Core
 internal import HighAvailability
@@ -7,7 +7,7 @@ internal import KubernetesClient
 internal import Linux
 internal import LocalVolumes
 package import Logging
-internal import Node
+package import Node
 package import NodeConfiguration
 package import NodeState
 package import Reporting
@@ -17,12 +17,15 @@ internal import Supervision
 /// The start of a control plane from a backup (`martlet restore`). This type plans the restore and asks for
 /// confirmation, and `Restoration` writes the files.
 package struct NodeRestore {
-    private let path: String
-    private let key: BackupKey?
+    /// The path of the archive.
+    package let path: String
+    /// The key of an encrypted archive.
+    package let key: BackupKey?
     /// True if the backup also replaces the volumes that this machine still has.
-    private let volumes: Bool
-    private let confirmation: Confirmation
-    private let logger: Logger
+    package let volumes: Bool
+    /// The way in which the user agrees.
+    package let confirmation: Confirmation
+    let logger: Logger
 
     /// Takes the path of the archive and the choices of the command line. It reads the key file, which may be a pipe.
     package init(path: String, keyFile: String?, volumes: Bool, confirmation: Confirmation, logger: Logger) throws {
@@ -31,16 +34,6 @@ package struct NodeRestore {
         self.volumes = volumes
         self.confirmation = confirmation
         self.logger = logger
-    }
-
-    /// Replaces the node on this machine, if there is one, and starts the restored control plane in the background.
-    /// The backup of a worker only brings its volumes back.
-    /// - Throws: `BootstrapError` if the archive is unusable, contradicts the settings, or the store has a quorum.
-    package func run(_ configuration: ClusterConfiguration) async throws {
-        let isOfWorker = try BackupFile.isOfWorker(self.path, key: self.key)
-        try await NodeOperation.run(isOfWorker ? .volumeRestore : .restore, in: configuration.dataDirectory) {
-            try await self.restore(configuration, isOfWorker: isOfWorker, as: $0)
-        }
     }
 
     /// Removes what a killed restore has unpacked. The backup still has all of it. The caller has the node's lock.
@@ -52,48 +45,13 @@ package struct NodeRestore {
         try VolumeDirectory(root: layout.volumes).discardStaged()
     }
 
-    private func restore(_ configuration: ClusterConfiguration, isOfWorker: Bool, as operation: NodeOperation)
-        async throws
-    {
+    /// Replaces the node on this machine, if there is one, and starts the restored control plane in the background.
+    /// - Throws: `BootstrapError` if the archive is unusable, contradicts the settings, or the store has a quorum.
+    package func run(_ configuration: ClusterConfiguration, as operation: NodeOperation) async throws {
         let console = Console()
         let logger = self.logger
-        if isOfWorker {
-            return try await WorkerRestore(
-                path: self.path,
-                key: self.key,
-                replaces: self.volumes,
-                confirmation: self.confirmation,
-                operation: operation,
-                console: console,
-                logger: logger
-            ).run(configuration)
-        }
-        try await self.restoreControlPlane(configuration, as: operation, console: console, logger: logger)
-    }
-
-    private func restoreControlPlane(
-        _ configuration: ClusterConfiguration,
-        as operation: NodeOperation,
-        console: Console,
-        logger: Logger
-    ) async throws {
         var configuration = configuration
         let own = try Self.ownOptions(&configuration)
-        if let cluster = (try? InstalledNode.options(in: own.dataDirectory)).flatMap(LocalCluster.init) {
-            return try await LocalRestore(
-                cluster: cluster,
-                path: self.path,
-                key: self.key,
-                volumes: self.volumes,
-                confirmation: self.confirmation,
-                operation: operation
-            ).run(configuration, console: console)
-        }
-        guard own.localShape == nil else {
-            throw own.localNodes.$count.error(
-                "is only for `martlet up`: make that cluster first, and then restore into it"
-            )
-        }
         let installed = try await self.installedNode(own)
         try await operation.takeNode()
         let snapshot = ClusterLayout(own).unpackedSnapshot
@@ -162,8 +120,8 @@ package struct NodeRestore {
     /// Returns this machine's options, before those of the backup are merged in.
     private static func ownOptions(_ configuration: inout ClusterConfiguration) throws -> ClusterOptions {
         configuration.forgetLostAddress()
-        // This role allows all settings, and the backup supplies the real one. A cluster of --nodes has no role.
-        configuration.record.role = configuration.settings[\.localNodes.$count] == nil ? .controlPlane : nil
+        // This role allows all settings, and the backup supplies the real one.
+        configuration.record.role = .controlPlane
         let own = try configuration.options()
         guard let external = own.externalStore else { return own }
         throw BootstrapError(
@@ -218,7 +176,7 @@ package struct NodeRestore {
 
     /// Says how the backup's cluster differs from that of the control plane on this machine.
     /// - Parameter rejoinsNodes: true if the restore itself joins the other nodes again.
-    static func differences(
+    package static func differences(
         of archive: BackupArchive,
         _ restored: ClusterOptions,
         from installed: ClusterOptions,

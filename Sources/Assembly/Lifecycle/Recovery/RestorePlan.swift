@@ -1,21 +1,23 @@
 internal import Controllers
 internal import KubernetesAPI
 internal import Node
-internal import Reporting
+package import Reporting
 internal import VolumeCopies
 
 /// The decisions of a restore: which node this machine becomes, and so whether it can use the backup's local volumes,
 /// which are bound to the name of their node. It does no I/O.
-struct RestorePlan: Equatable {
+package struct RestorePlan: Equatable {
     /// The sentence for a restore that has left volumes as they are.
-    static let keptNote = ConsoleEvent(
+    package static let keptNote = ConsoleEvent(
         .text,
         "The volumes on this machine kept their present data; --volumes takes the backup's instead.",
         about: .keptVolumes
     )
 
     /// Returns what a restore takes back, for the question before it.
-    static func scope(replacesVolumes: Bool) -> String { replacesVolumes ? "all objects and volumes" : "all objects" }
+    package static func scope(replacesVolumes: Bool) -> String {
+        replacesVolumes ? "all objects and volumes" : "all objects"
+    }
 
     /// The name that this machine's node gets.
     let nodeName: String
@@ -87,5 +89,5 @@ struct RestorePlan: Equatable {
 extension ConsoleEvent {
     /// True for the part of a node's report on its restore that the host of local nodes passes on. The host has said
     /// the rest itself, or follows its advice.
-    var isOutcomeOfRestore: Bool { self.topic == .restoredData || self.topic == .keptVolumes }
+    package var isOutcomeOfRestore: Bool { self.topic == .restoredData || self.topic == .keptVolumes }
 }

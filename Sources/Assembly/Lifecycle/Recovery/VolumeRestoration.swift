@@ -1,20 +1,20 @@
-internal import Backup
+package import Backup
 internal import Core
 internal import Linux
 internal import LocalVolumes
-internal import Reporting
+package import Reporting
 internal import VolumeCopies
 
 /// Puts one node's volumes back from a backup, without deleting any data that the node has. Each volume comes back by
 /// itself, so that one that cannot be written holds up neither the others nor the store. Its methods block.
-final class VolumeRestoration {
+package final class VolumeRestoration {
     /// Longer than a round of the volumes' reconciler.
     private static let activationTimeout = Duration.seconds(15)
 
     /// The volumes and snapshots to take from the backup.
     private(set) var unpacked: [String]
     /// The volumes and snapshots that both the backup and the node have.
-    let present: [String]
+    package let present: [String]
     /// The reasons why some of them could not be restored, each with the item's name.
     private var failures: [String] = []
     private let file: BackupFile
@@ -25,7 +25,7 @@ final class VolumeRestoration {
     /// - Parameters:
     ///   - node: the name under which the backup has the volumes.
     ///   - replaces: true to take those too that the node has.
-    init(from file: BackupFile, of node: String, into root: String, replaces: Bool) throws {
+    package init(from file: BackupFile, of node: String, into root: String, replaces: Bool) throws {
         let directory = VolumeDirectory(root: root)
         let saved = file.volumes(of: node)
         let own = Set(try directory.itemsWithData())
@@ -38,7 +38,7 @@ final class VolumeRestoration {
     }
 
     /// Writes the items beside those that exist, which changes nothing for the node.
-    func stage(console: Console) async throws {
+    package func stage(console: Console) async throws {
         guard !self.unpacked.isEmpty else { return }
         var refusedAttribute: SyscallError?
         let failures = try await console.about(.restoredData).step("volumes of \(self.node)") {
@@ -58,7 +58,7 @@ final class VolumeRestoration {
     }
 
     /// Hands the staged items to the node, and moves those that they replace aside. No pod may use the latter.
-    func adopt(console: Console) {
+    package func adopt(console: Console) {
         let now = SystemWallClock().now().secondsSinceEpoch
         var places: Set<String> = []
         for item in self.unpacked {
@@ -75,7 +75,7 @@ final class VolumeRestoration {
     }
 
     /// Waits until the running cluster has made the restored volumes live, and says so if it has not.
-    func awaitActivation(console: Console) async throws {
+    package func awaitActivation(console: Console) async throws {
         let restored = Set(self.unpacked)
         guard !restored.isEmpty else { return }
         let isActive = try await becomesTrue(within: Self.activationTimeout, every: .milliseconds(200)) {
@@ -95,11 +95,11 @@ final class VolumeRestoration {
     }
 
     /// Removes what `stage` has written and `adopt` has not taken.
-    func discardStaged() { try? self.directory.discardStaged() }
+    package func discardStaged() { try? self.directory.discardStaged() }
 
     /// Returns the error about the items that some restorations could not restore; nil if there are none. It is thrown
     /// once all else has been done.
-    static func failure(among restorations: [VolumeRestoration]) -> BootstrapError? {
+    package static func failure(among restorations: [VolumeRestoration]) -> BootstrapError? {
         let failures = restorations.flatMap(\.failures)
         guard !failures.isEmpty else { return nil }
         let advice =

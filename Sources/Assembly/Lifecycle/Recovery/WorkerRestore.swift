@@ -1,44 +1,38 @@
-internal import Backup
+package import Backup
 internal import Core
 internal import Linux
 internal import Logging
-internal import Node
-internal import NodeConfiguration
+package import Node
+package import NodeConfiguration
 internal import NodeState
-internal import Reporting
+package import Reporting
 internal import Settings
 internal import Supervision
 
 /// The restore of a worker's backup, which holds only volumes: on that worker, or on a machine that is to replace it.
-struct WorkerRestore {
+package struct WorkerRestore {
     /// The settings that say which node is meant. No other has a meaning here.
     private static let locating = NodeSettings.locating + [NodeSettings.descriptor(\.node.$name)]
 
-    let path: String
-    let key: BackupKey?
+    private let request: NodeRestore
+    private let operation: NodeOperation
+    private let console = Console()
+
     /// True if the backup also replaces the volumes that the machine still has.
-    let replaces: Bool
-    let confirmation: Confirmation
-    let operation: NodeOperation
-    let console: Console
-    let logger: Logger
+    private var replaces: Bool { self.request.volumes }
+
+    /// Takes the archive and the choices of the command line, and the operation that owns the data directory.
+    package init(_ request: NodeRestore, as operation: NodeOperation) {
+        self.request = request
+        self.operation = operation
+    }
 
     /// Puts the volumes back. The node is stopped meanwhile only if volumes that it has are replaced.
-    func run(_ configuration: ClusterConfiguration) async throws {
+    package func run(_ configuration: ClusterConfiguration) async throws {
         let given = configuration.commandLine
-        if let flag = given.entries.keys.filter({ !Self.locating.contains($0) }).min()?.flag {
-            throw BootstrapError(.badOption, "\(self.path) holds only the volumes of a worker: leave out \(flag)")
-        }
-        let file = try await self.console.step("archive") {
-            try BackupFile(path: self.path, key: self.key, snapshot: nil)
-        }
-        if let warning = file.keyWarning { self.console.warning(warning) }
-        for defect in await file.defects() { self.console.warning("the backup is incomplete: \(defect).") }
+        let file = try await self.verifiedFile(given: given)
         let directory = configuration.dataDirectory
         let last = try? InstalledNode.options(in: directory)
-        if let cluster = last.flatMap(LocalCluster.init) {
-            return try await self.run(on: cluster.node(named: file.nodeName))
-        }
         // A reset that keeps the volumes leaves the settings of the last start behind.
         let installed = last.flatMap { Files.exists(ClusterLayout($0).pki) ? $0 : nil }
         for name in [installed?.nodeName, given[\.node.$name]].compactMap(\.self) where name != file.nodeName {
@@ -49,6 +43,22 @@ struct WorkerRestore {
             )
         }
         try await self.restore(file, in: directory, installed: installed)
+    }
+
+    /// Reads the archive, and warns of its defects. Throws if a given setting has no meaning here.
+    package func verifiedFile(given: NodeDocument) async throws -> BackupFile {
+        if let flag = given.entries.keys.filter({ !Self.locating.contains($0) }).min()?.flag {
+            throw BootstrapError(
+                .badOption,
+                "\(self.request.path) holds only the volumes of a worker: leave out \(flag)"
+            )
+        }
+        let file = try await self.console.step("archive") {
+            try BackupFile(path: self.request.path, key: self.request.key, snapshot: nil)
+        }
+        if let warning = file.keyWarning { self.console.warning(warning) }
+        for defect in await file.defects() { self.console.warning("the backup is incomplete: \(defect).") }
+        return file
     }
 
     private func restore(_ file: BackupFile, in directory: String, installed: ClusterOptions?) async throws {
@@ -84,39 +94,34 @@ struct WorkerRestore {
             )
         }
         try await self.operation.finish()
-        if wasRunning { try await nodeToStop?.startInBackground(console: self.console, logger: self.logger) }
+        if wasRunning { try await nodeToStop?.startInBackground(console: self.console, logger: self.request.logger) }
         if installed.flatMap({ ProcessLock.holder(path: ClusterLayout($0).pidFile) }) != nil {
             try await volumes.awaitActivation(console: self.console)
         }
         if let failure = VolumeRestoration.failure(among: [volumes]) { throw failure }
     }
 
-    private static func stopWarning(for node: String) -> ConsoleEvent {
+    /// Returns the line that precedes the question whether a node's volumes are to be replaced.
+    package static func stopWarning(for node: String) -> ConsoleEvent {
         ConsoleEvent(.text, "This stops \(node) with its pods, and takes its volumes back to the backup.")
     }
 
-    private func confirm(_ warnings: [ConsoleEvent]) throws {
+    /// Prints the warnings, if there are any, and then asks whether to go on.
+    package func confirm(_ warnings: [ConsoleEvent]) throws {
         guard !warnings.isEmpty else { return }
         warnings.forEach(self.console.emit)
-        try self.confirmation.ask(self.console, ifDeclined: "nothing was changed")
+        try self.request.confirmation.ask(self.console, ifDeclined: "nothing was changed")
     }
 
     private func stop(_ node: ClusterOptions) async throws {
-        try await ClusterTeardown(options: node, plan: ResetPlan(node), console: self.console, logger: self.logger)
-            .stopWithPods()
+        try await ClusterTeardown(
+            options: node,
+            plan: ResetPlan(node),
+            console: self.console,
+            logger: self.request.logger
+        )
+        .stopWithPods()
         // After a reboot, there is no directory for the lock.
         try OwnedDirectory.state(node).claim(for: node.record)
-    }
-
-    /// Runs the command on a local node.
-    private func run(on node: LocalNode) async throws {
-        if self.replaces { try self.confirm([Self.stopWarning(for: node.name)]) }
-        // The node's own journal has the steps.
-        try await self.operation.begin(node.name, leaving: .settled)
-        let arguments =
-            ["restore", Files.absolute(self.path), "--force", "--data-dir", node.options.dataDirectory]
-            + (try self.key?.flags() ?? [])
-            + (self.replaces ? ["--volumes"] : [])
-        try await node.martlet(arguments).filter(\.isOutcomeOfRestore).forEach(self.console.emit)
     }
 }

@@ -15,9 +15,20 @@ internal import Runtime
 internal import Settings
 internal import Supervision
 
+/// The ways in which a cluster on this machine ends.
+package protocol Teardown {
+    /// Stops the processes, and the pods if asked to, and keeps all data (`martlet stop`).
+    func stop(includingPods: Bool) async throws
+    /// Has the kubelet stop the pods as at a machine's shutdown, and then stops whatever is left.
+    func shutDown() async throws
+    /// Removes the cluster from the machine (`martlet reset`). Volumes with data stay unless `deletingVolumes` is true.
+    /// - Parameter keepsProgram: false if `martlet` is removed next, so that no advice may need it.
+    func reset(deletingVolumes: Bool, keepsProgram: Bool) async throws
+}
+
 /// Removes what a cluster leaves on a machine. Every step does nothing where there is nothing, so that it can be run
 /// again after a failure.
-package struct ClusterTeardown {
+package struct ClusterTeardown: Teardown {
     let options: ClusterOptions
     let plan: ResetPlan
     let console: Console
@@ -25,7 +36,7 @@ package struct ClusterTeardown {
     /// The stop or reset whose steps these are; nil if the teardown is one step of something else.
     private let operation: NodeOperation?
     /// The options of the last start, if they can still be read.
-    private let installed: ClusterOptions?
+    package let installed: ClusterOptions?
 
     /// Prepares to stop or remove what the plan has found. Nothing is changed yet.
     package init(
@@ -44,21 +55,20 @@ package struct ClusterTeardown {
         self.installed = marker.flatMap { $0.hasOnlyVolumes ? nil : try? ClusterOptions($0.record) }
     }
 
-    /// Stops the node's processes, and its pods if asked to, and keeps all data (`martlet stop`).
     package func stop(includingPods: Bool) async throws {
-        try await self.operation?.begin("service")
-        try await ServiceUnit(self.options)?.stop()
-        guard includingPods || self.localCluster != nil else {
-            try await self.endProcesses(ClusterLayout(self.options))
-            return self.console.line("Stopped. Pods keep running; \(command: .stop(.all)) stops them, too.")
-        }
-        try await self.stopWithPods()
+        try await self.stopService()
+        try await self.endProcess()
+        guard !includingPods else { return try await self.finishStop() }
+        self.console.line("Stopped. Pods keep running; \(command: .stop(.all)) stops them, too.")
+    }
+
+    /// Takes the steps of a stop with the pods that follow the end of the process.
+    package func finishStop() async throws {
+        try await self.stopPods()
         self.console.line("Stopped. \(command: .up()) starts the cluster and its pods again.")
     }
 
-    /// Has the kubelet stop the pods as at a machine's shutdown, and then stops the node with whatever is left.
     package func shutDown() async throws {
-        try await self.localCluster?.stopPods(asAtShutdown: true)
         // The kubelet would start the pods again if this were closed before its end.
         let announcement = try? UnixSocket.connectAtOnce(to: ClusterLayout(self.options).shutdownSocket)
         defer { withExtendedLifetime(announcement) {} }
@@ -66,19 +76,20 @@ package struct ClusterTeardown {
             _ = try await self.step("graceful shutdown") {
                 try await becomesTrue(within: delay, every: .milliseconds(20)) { announcement.isReadable }
             }
-        } else if self.localCluster == nil {
+        } else {
             self.console.line("No kubelet answers, so any pods are stopped without their preStop hooks.")
         }
         try await self.stop(includingPods: true)
     }
 
     /// Ends the node's process and its pods, which get their grace period.
-    func stopWithPods() async throws {
+    package func stopWithPods() async throws {
+        try await self.endProcess()
+        try await self.stopPods()
+    }
+
+    private func stopPods() async throws {
         let layout = ClusterLayout(self.options)
-        if let cluster = self.localCluster {
-            try await self.step("pods of the nodes") { try await cluster.stopPods() }
-        }
-        try await self.endProcesses(layout)
         let lock = Self.lock(layout)
         try await self.step("pods") {
             try await self.options.stopPods(logger: self.logger)
@@ -87,14 +98,15 @@ package struct ClusterTeardown {
         withExtendedLifetime(lock) {}
     }
 
-    /// Removes the cluster from the machine (`martlet reset`). Volumes with data stay unless `deletingVolumes` is true.
-    /// - Parameter keepsProgram: false if `martlet` is removed next, so that no advice may need it.
     package func reset(deletingVolumes: Bool, keepsProgram: Bool = true) async throws {
+        try await self.disableService()
+        try await self.endProcess()
+        try await self.finishReset(deletingVolumes: deletingVolumes, keepsProgram: keepsProgram)
+    }
+
+    /// Takes the steps of a reset that follow the end of the process.
+    package func finishReset(deletingVolumes: Bool, keepsProgram: Bool) async throws {
         let layout = ClusterLayout(self.options)
-        try await self.operation?.begin("service")
-        try await ServiceUnit(self.options)?.disable(console: self.console)
-        try await OpenRCService(self.options)?.disable()
-        try await self.endProcesses(layout)
         let lock = Self.lock(layout)
         try await self.step("containers") {
             // A failed start saves no flags, and the external runtime's pods then belong to somebody else.
@@ -120,7 +132,21 @@ package struct ClusterTeardown {
         withExtendedLifetime(lock) {}
     }
 
-    private func step<Result>(_ name: String, _ body: () async throws -> Result) async throws -> Result {
+    /// Stops the node's systemd unit, if it has one.
+    package func stopService() async throws {
+        try await self.operation?.begin("service")
+        try await ServiceUnit(self.options)?.stop()
+    }
+
+    /// Stops the node's service, and keeps it from starting at the next boot.
+    package func disableService() async throws {
+        try await self.operation?.begin("service")
+        try await ServiceUnit(self.options)?.disable(console: self.console)
+        try await OpenRCService(self.options)?.disable()
+    }
+
+    /// Runs one step, which the console and the operation's journal show.
+    package func step<Result>(_ name: String, _ body: () async throws -> Result) async throws -> Result {
         try await self.operation?.begin(name)
         return try await self.console.step(name, body)
     }
@@ -157,13 +183,10 @@ package struct ClusterTeardown {
         }
     }
 
-    private func endProcesses(_ layout: ClusterLayout) async throws {
-        try await self.step("process") { try await ProcessLock.endHolder(path: layout.pidFile) }
-        guard let cluster = self.localCluster else { return }
-        try await self.step("nodes") { try await cluster.stop() }
+    /// Ends the process that holds the cluster's PID file.
+    package func endProcess() async throws {
+        try await self.step("process") { try await ProcessLock.endHolder(path: ClusterLayout(self.options).pidFile) }
     }
-
-    private var localCluster: LocalCluster? { self.installed.flatMap(LocalCluster.init) }
 
     /// Removes this node's member from the store, as `kubeadm reset` does, so that the quorum does not count it.
     /// - Parameter force: go on if the member cannot be removed.

@@ -74,7 +74,7 @@ package struct ResetPlan: Sendable {
     }
 
     /// The real paths of the directories of local volumes that hold data now, on this node and on those of `--nodes`.
-    static func volumes(of options: ClusterOptions) -> [String] {
+    package static func volumes(of options: ClusterOptions) -> [String] {
         let data = OwnedDirectory.data(options).place
         return Self.volumes(in: ClusterLayout(dataDirectory: data, stateDirectory: options.stateDirectory))
     }

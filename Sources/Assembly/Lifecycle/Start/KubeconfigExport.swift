@@ -36,18 +36,16 @@ package struct KubeconfigExport {
     }
 
     /// Prints the kubeconfig, or adds the cluster to that of the invoking user.
+    /// - Parameter own: the address at which other machines reach the API; nil to keep the administrator's.
     /// - Throws: `BootstrapError` on a worker, or if the administrator's kubeconfig lacks the cluster.
-    package func run(_ options: ClusterOptions) async throws {
+    package func run(_ options: ClusterOptions, at own: ControlPlaneEndpoint?) async throws {
         try options.role.checkIsControlPlane()
         if self.merge { return Console().line(try Self.merge(options)) }
         let admin = try Kubeconfig(path: options.kubeconfig)
         guard var cluster = admin.clusters[AdministratorFile.clusterName],
             var credentials = admin.users[AdministratorFile.userName]
         else { throw BootstrapError(.file, "\(options.kubeconfig) lacks this cluster: \(command: .up()) restores it") }
-        // If local nodes have not published the API, the kubeconfig keeps the address at which their host reaches it.
-        let own = options.localShape == nil ? options.endpoint ?? options.ownEndpoint : nil
-        let endpoint =
-            self.server ?? PrivateNetwork(options)?.ports.apiEndpoint ?? own ?? LocalCluster(options)?.publishedEndpoint
+        let endpoint = self.server ?? PrivateNetwork(options)?.ports.apiEndpoint ?? own
         cluster.server = endpoint?.url ?? cluster.server
         // The server's certificate has this name, whatever address or tunnel leads to it.
         if self.server != nil { cluster.tlsServerName = "kubernetes" }

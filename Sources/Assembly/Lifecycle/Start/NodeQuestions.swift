@@ -32,7 +32,7 @@ package struct NodeQuestions: Sendable {
         let path = self.options.isWorker ? self.layout.kubeletKubeconfig : self.options.kubeconfig
         var configuration = try ClientConfiguration(Kubeconfig.connection(at: path), userAgent: "martlet")
         // The kubeconfig may name a load balancer, behind which another control plane would answer for this one.
-        if self.options.role == .controlPlane, self.options.localShape == nil {
+        if self.options.role == .controlPlane {
             configuration.endpoint = self.options.ownEndpoint.client(trust: .anyone).endpoint
         }
         // A worker's kubeconfig names its balancer, which ends with the node's process.

@@ -25,6 +25,8 @@ package struct Preflight {
     var replacesCluster: Bool
     /// True if the machine is about to join a cluster, whose ranges it cannot choose.
     var isJoining: Bool
+    /// False if the nodes get networks of their own, so that the machine only publishes their ports.
+    package var usesMachinesNetwork = true
 
     package init(
         options: ClusterOptions,
@@ -123,7 +125,7 @@ package struct Preflight {
     }
 
     /// The problems that the checks would find on any machine.
-    var settingProblems: [String] { self.nameProblems + PortPlan(self.options).problems { _, _, _ in nil } }
+    package var settingProblems: [String] { self.nameProblems + PortPlan(self.options).problems { _, _, _ in nil } }
 
     private var nameProblems: [String] {
         NameRules.dnsSubdomain(self.options.nodeName).map {
@@ -169,7 +171,7 @@ package struct Preflight {
             var problems = try await KernelRequirements.problems()
             if let problem = try self.dataDirectoryProblem() { problems.append(PreflightProblem(problem)) }
             if self.options.hasIPv6, let problem = IPv6Settings.problem { problems.append(PreflightProblem(problem)) }
-            if self.options.networking.backend == .wireguard, self.options.localShape == nil,
+            if self.options.networking.backend == .wireguard, self.usesMachinesNetwork,
                 let problem = await PodRouter.wireGuardProblem(tunnel: self.options.tunnelName)
             {
                 let program = Program("wg") == nil ? "wg" : nil
@@ -178,9 +180,8 @@ package struct Preflight {
             }
             return problems
         case .ports:
-            // Local nodes have ports of their own.
-            let own = self.options.localShape == nil ? try await self.portProblems() : []
-            let isPublishing = self.options.localShape != nil && ProcessLock.holder(path: layout.pidFile) != nil
+            let own = self.usesMachinesNetwork ? try await self.portProblems() : []
+            let isPublishing = !self.usesMachinesNetwork && ProcessLock.holder(path: layout.pidFile) != nil
             guard !isPublishing, let network = PrivateNetwork(self.options) else {
                 return own.map { PreflightProblem($0) }
             }

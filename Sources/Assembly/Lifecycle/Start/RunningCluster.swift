@@ -147,16 +147,17 @@ package struct RunningCluster {
 extension ServiceUnit {
     /// Enables the unit, and has it take over from the node that runs in the background. A failure is only a warning
     /// while the node runs, because it has been set up by then.
-    package func takeOver(console: Console, logger: Logger) async throws {
+    /// - Parameter restartsNode: false if the unit runs no node itself, so that there is none to wait for.
+    package func takeOver(restartsNode: Bool = true, console: Console, logger: Logger) async throws {
         do {
             try await console.step(Self.name) {
                 // The start of the installed program has deleted any that was on trial.
                 try Self.setProvisionalProgram(nil)
                 try await self.manager.setEnabled(true, Self.name)
                 try await self.manager.start(Self.name, timeout: Self.startTimeout)
-                // The unit only starts local nodes, and leaves those alone that run.
-                guard self.options.localShape == nil else { return }
-                guard let process = ProcessLock.holder(path: ClusterLayout(self.options).pidFile) else { return }
+                guard restartsNode, let process = ProcessLock.holder(path: ClusterLayout(self.options).pidFile) else {
+                    return
+                }
                 _ = try await RunningCluster(
                     options: self.options,
                     process: process,

@@ -1,7 +1,7 @@
 internal import Backup
 internal import Documents
 internal import Linux
-internal import NodeConfiguration
+package import NodeConfiguration
 internal import Reporting
 package import Settings
 internal import Supervision
@@ -53,15 +53,16 @@ package struct SettingsEditor {
 
     /// Checks the settings of the next start, and prints the result. If `file` is given, it is read instead of the
     /// node's configuration file.
+    /// - Parameter check: a further check of the options, and of the settings that have changed.
     /// - Throws: `BootstrapError`, which lists the problems.
-    package func validate(file: String?) throws {
+    package func validate(file: String?, check: (ClusterOptions, Set<SettingDescriptor>) throws -> Void) throws {
         let configuration = try self.configuration(file: file)
         let options = try configuration.options()
         var problems = options.componentProblems()
         problems.add(failureOf: options.checkFitsExistingCluster)
         problems.add(failureOf: options.checkKeepsStore)
         problems.add(failureOf: options.checkCanRestart)
-        problems.add(failureOf: { try LocalCluster(options)?.checkFitsWhatIsThere(changed: configuration.changed) })
+        problems.add(failureOf: { try check(options, configuration.changed) })
         for problem in Preflight(options: options).settingProblems { problems.add(problem) }
         try problems.check()
         for note in configuration.notes { Console().note("\(note)") }

@@ -36,6 +36,16 @@ package struct StartBlockers: Sendable {
         return [await failure.finding(self.options, logger: self.logger)]
     }
 
+    /// The blockers of a directory that is not meant to have a store or a worker's credentials.
+    package var findingsWithoutStore: [Finding] {
+        do {
+            try self.checkDirectories()
+            return FindingRecord(ClusterLayout(self.options), .start).findings
+        } catch {
+            return [Finding(startError: error, start: Remedies(self.options).start)]
+        }
+    }
+
     private func checkDirectories() throws {
         try ClusterLayout(self.options).settings.check()
         try self.options.checkIsSameNode()

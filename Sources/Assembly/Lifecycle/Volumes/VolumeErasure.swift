@@ -13,13 +13,15 @@ internal import VolumeCopies
 /// The erasure of copies at a person's wish (`martlet volume erase`).
 package struct VolumeErasure {
     private let options: ClusterOptions
+    private let nodes: [ClusterOptions]
     private let confirmation: Confirmation
     private let logger: Logger
     private let console = Console()
 
-    /// Takes the node on this machine. Nothing is read yet.
-    package init(_ options: ClusterOptions, confirmation: Confirmation, logger: Logger) {
+    /// Takes the options with which the API is reached, and those of each node on this machine. Nothing is read yet.
+    package init(_ options: ClusterOptions, nodes: [ClusterOptions], confirmation: Confirmation, logger: Logger) {
         self.options = options
+        self.nodes = nodes
         self.confirmation = confirmation
         self.logger = logger
     }
@@ -46,8 +48,6 @@ package struct VolumeErasure {
         try await self.checkAreStillDeleted(chosen.map(\.copy))
         for (directory, copy) in chosen { try directory.erase(copy) }
     }
-
-    private var nodes: [ClusterOptions] { LocalCluster(self.options)?.nodes.map(\.options) ?? [self.options] }
 
     /// A full disk can keep the API from starting, so `--force` does without its answer.
     private func checkAreStillDeleted(_ copies: [VolumeCopy]) async throws {
@@ -79,7 +79,6 @@ package struct VolumeErasure {
     /// Erases one copy on any node.
     /// - Throws: `BootstrapError` if a PersistentVolume has no other copy that its pods get.
     package func erase(copy name: String) async throws {
-        try VolumeReport.checkIsAvailable(self.options)
         try await KubernetesClient.with(kubeconfig: self.options.kubeconfig, logger: self.logger) { client in
             let (report, chosen) = try await self.dispensableCopy(named: name, client: client)
             if chosen.copy.place == .moved {

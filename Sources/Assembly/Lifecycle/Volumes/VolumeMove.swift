@@ -31,7 +31,6 @@ package struct VolumeMove: Sendable {
         options: ClusterOptions,
         logger: Logger
     ) async throws {
-        try VolumeReport.checkIsAvailable(options)
         try await MaintenanceClient.with(kubeconfig: options.kubeconfig, logger: logger) { client, nodes in
             let claims = try await client.list(CoreV1.PersistentVolumeClaim.self, namespace: namespace).items
             guard let claim = claims.first(where: { $0.metadata.name == name }) else {

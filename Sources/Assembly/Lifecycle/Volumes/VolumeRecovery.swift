@@ -40,7 +40,6 @@ package struct VolumeRecovery {
     /// Revives the copy. After an interruption it can be run again.
     /// - Throws: `BootstrapError` if the copy is unclear or in use, or if the claim has another volume.
     package func run(_ options: ClusterOptions, logger: Logger) async throws {
-        try VolumeReport.checkIsAvailable(options)
         let names = self.claim.parts("/")
         guard names.count == 2 else {
             throw Self.error("name the claim as NAMESPACE/NAME, and not as \"\(self.claim)\"")

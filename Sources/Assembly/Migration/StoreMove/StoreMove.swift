@@ -42,9 +42,6 @@ package struct StoreMove {
         logger: Logger
     ) throws {
         guard !source.isWorker else { throw BootstrapError(.badOption, "run this on a control plane") }
-        guard source.hostDirectory == nil else {
-            throw BootstrapError(.badOption, "a cluster that was made with --nodes always uses the built-in store")
-        }
         var configuration = configuration
         let etcdSettings = configuration.settings.entries.keys.filter { $0.isAt("store.etcd") }.sorted()
         if toBuiltIn {

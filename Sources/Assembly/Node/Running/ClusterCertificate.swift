@@ -42,7 +42,7 @@ package struct ClusterCertificate: Hashable, Sendable {
         profile.dnsNames = [options.nodeName, "localhost"]
         profile.ipAddresses = ["127.0.0.1"] + (options.nodeAddresses + options.node.externalIPs).map(\.description)
         if self == .apiServer {
-            let hosts = options.sharedServerNames + (options.hostNames?.readOrEmpty() ?? [])
+            let hosts = options.sharedServerNames + (NodePlacement(options).publishedNames?.readOrEmpty() ?? [])
             for host in hosts where !(profile.dnsNames + profile.ipAddresses).contains(host) {
                 if IPAddress(host) == nil { profile.dnsNames.append(host) } else { profile.ipAddresses.append(host) }
             }

@@ -13,7 +13,7 @@ package enum NodeLaunch {
     package init(of pid: Int32, _ options: ClusterOptions) {
         let isInService = Files.line("/proc/\(pid)/cgroup")?.contains("/\(ServiceUnit.name)") == true
         // The service may have started local nodes, but does not run them.
-        if isInService, options.hostDirectory == nil {
+        if isInService, NodePlacement(options).ownsMachine {
             self = .service
         } else {
             self = Self.arguments(of: pid).contains("--ready-descriptor") ? .detached : .foreground

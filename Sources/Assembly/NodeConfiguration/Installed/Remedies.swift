@@ -32,7 +32,12 @@ package struct Remedies: Codable, Sendable {
     }
 
     /// True for a node of `martlet up --nodes`.
-    package var isLocalNode: Bool { self.dataDirectory.hasSuffix("/nodes/\(self.nodeName)") }
+    private var isLocalNode: Bool {
+        ClusterLayout.host(of: self.dataDirectory) != nil && self.dataDirectory.hasSuffix("/\(self.nodeName)")
+    }
+
+    /// The command that removes this node for good.
+    package var removal: SuggestedCommand { self.isLocalNode ? .removeNode(self.nodeName) : .reset }
 
     package var start: RemedyStep { self.isService ? .run("systemctl restart martlet") : self.martlet(.up(.detach)) }
     package var restart: [RemedyStep] { self.isService ? [self.start] : [self.martlet(.stop()), self.start] }

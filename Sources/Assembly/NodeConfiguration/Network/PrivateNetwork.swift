@@ -6,6 +6,7 @@ package import NodeState
 internal import Reporting
 internal import Runtime
 internal import Settings
+internal import Supervision
 
 /// The network of a named cluster or of one without root, which slirp4netns connects to the host's. Its calls block.
 package struct PrivateNetwork: Sendable {
@@ -17,13 +18,19 @@ package struct PrivateNetwork: Sendable {
     /// True inside the namespaces of such a cluster.
     package static var isInUse: Bool { Files.exists(ClusterLayout.privateNetworkDirectory) }
 
+    /// The directory that has the node's /var/lib, as its user sees it; nil unless this is a cluster without root and
+    /// without a name.
+    package static var userDirectory: String? {
+        Self.isInUse && NamedClusterRecord.current == nil ? UserDirectories.data.map(UserDirectories.own) : nil
+    }
+
     private let options: ClusterOptions
     /// The choice of the host's ports.
     package let ports: PrivatePorts
 
     /// Returns nil outside of such a cluster, and for one of its local nodes, whose host publishes their ports.
     package init?(_ options: ClusterOptions) {
-        guard Self.isInUse, options.hostDirectory == nil else { return nil }
+        guard Self.isInUse, NodePlacement(options).ownsMachine else { return nil }
         self.options = options
         let automatic = NamedClusterRecord.current?.ports ?? []
         self.ports = PrivatePorts(options.settings, automatic: automatic, hasRoot: UserNamespace.current == nil)

@@ -26,6 +26,10 @@ package struct ClusterConfiguration: Sendable {
     package var choices: [String] = []
     /// The role that the machine has had so far.
     package let savedRole: NodeRole
+    /// True if the machine has joined or set up a cluster, or runs several nodes itself.
+    package var isInClusterOfSeveral: Bool {
+        self.savedRole != .single || self.saved.record.settings[\.localNodes.$count] != nil
+    }
     package let commandLine: NodeDocument
     package let file: NodeDocument
     /// The path of the configuration file, whether it exists or not; nil for a second cluster on the machine.

@@ -1,7 +1,5 @@
-internal import Linux
 package import NodeState
 package import Settings
-package import StateFiles
 
 /// The settings of a `LocalCluster`.
 package struct LocalNodesSection: NodeBoundSection {
@@ -70,19 +68,6 @@ extension NodeSettings {
 }
 
 extension ClusterOptions {
-    /// The data directory of the host, if this is one of its local nodes. Blocks.
-    package var hostDirectory: String? {
-        let nodes = Files.parent(self.dataDirectory)
-        guard nodes.hasSuffix("/nodes") else { return nil }
-        return DirectoryMarker.read(in: Files.parent(nodes))?.settings[\.localNodes.$count] == nil
-            ? nil : Files.parent(nodes)
-    }
-
-    /// The file with the names of a local node's host, at which its API is published; nil for any other node.
-    package var hostNames: NodeStateFile<[String]>? {
-        self.hostDirectory.map { ClusterLayout(dataDirectory: $0, stateDirectory: self.stateDirectory).hostNames }
-    }
-
     /// The nodes that run in namespaces of this machine; nil if the machine is a node itself.
     package var localShape: LocalShape? {
         let section = self.localNodes

@@ -46,10 +46,7 @@ struct FileGrants {
         }
         // The process owns these directories, but not the files that root has put there since it started.
         self.trees = [layout.pki, layout.store]
-        self.notes = [layout.lastBackup.path]
-        if let host = options.hostDirectory, let names = options.hostNames {
-            self.notes += ["\(host)/\(ClusterLayout.markerName)", names.path]
-        }
+        self.notes = [layout.lastBackup.path] + NodePlacement(options).outsideFiles
         self.records += StoreRecord(layout).outerPaths
         self.records += [FindingRecord.Topic.predecessors, .kubeconfig, .syncs].map {
             FindingRecord(layout, $0).file.path

@@ -78,7 +78,7 @@ package struct ProcessJail: Sendable {
         if options.runsStore, StoreRecord(layout).failure(of: options) == nil {
             try Files.makeDirectories(layout.store, mode: 0o700)
         }
-        let above = options.hostDirectory.map { [$0, Files.parent(options.dataDirectory)] } ?? []
+        let above = NodePlacement(options).enclosingDirectories
         // It then needs no helper to see that the audit log is still the file that it has open.
         let below = options.auditLogPath == layout.auditLog ? [Files.parent(layout.auditLog)] : []
         for path in below { try? Files.makeDirectories(path, mode: 0o700) }

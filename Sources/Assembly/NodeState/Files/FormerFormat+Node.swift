@@ -38,8 +38,7 @@ extension ClusterLayout {
         }
         if hasSettings(Self.settingsName) { return false }
         if hasSettings(Self.formerSettingsName) { return !Self.hasFence(directory) }
-        let nodes = Files.parent(directory)
-        return nodes.hasSuffix("/nodes") && Self.hasFormerFormat(Files.parent(nodes))
+        return Self.host(of: directory).map(Self.hasFormerFormat) ?? false
     }
 }
 

@@ -34,18 +34,17 @@ package enum EventStream {
 
 /// The end of a `martlet` command that another one has run.
 package struct MartletOutcome: Sendable {
-    /// The exit status.
-    package let status: Int32
     /// All that it has said, in order.
     package let events: [ConsoleEvent]
     /// Its error; nil if it has succeeded. One that it had no chance to report is made up from its standard error.
     package let failure: ConsoleEvent?
 
-    package init(_ outcome: Child.Outcome) {
-        self.status = outcome.status
-        self.events = EventStream.events(in: outcome.output)
+    /// Reads what a command has written to its standard output.
+    /// - Parameter failureText: what to say if it has failed without an event.
+    package init(status: Int32, output: [UInt8], failureText: String) {
+        self.events = EventStream.events(in: output)
         let reported = self.events.last { $0.kind == .failure }
-        self.failure = outcome.status == 0 ? nil : reported ?? ConsoleEvent(.failure, outcome.failureText)
+        self.failure = status == 0 ? nil : reported ?? ConsoleEvent(.failure, failureText)
     }
 }
 
@@ -63,6 +62,7 @@ extension Program {
     package func events(of arguments: [String]) async throws -> MartletOutcome {
         var program = self
         program.variables.append("\(EventStream.variable)=\(EventStream.version)")
-        return MartletOutcome(try await program.outcome(arguments, outputBytesMax: EventStream.bytesMax))
+        let outcome = try await program.outcome(arguments, outputBytesMax: EventStream.bytesMax)
+        return MartletOutcome(status: outcome.status, output: outcome.output, failureText: outcome.failureText)
     }
 }

@@ -7,6 +7,9 @@ package enum UserDirectories {
     package static var configuration: String? { Self.directory("XDG_CONFIG_HOME") ?? Self.home.map { $0 + "/.config" } }
     package static var cache: String? { Self.directory("XDG_CACHE_HOME") ?? Self.home.map { $0 + "/.cache" } }
 
+    /// Returns Martlet's folder in one of these directories.
+    package static func own(in directory: String) -> String { directory + "/martlet" }
+
     private static func directory(_ variable: String) -> String? {
         CurrentProcess.environment(variable).flatMap { $0.hasPrefix("/") ? $0 : nil }
     }

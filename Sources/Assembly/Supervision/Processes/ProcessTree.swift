@@ -9,7 +9,8 @@ package enum ProcessTree {
         package var name: String
         /// True if a signal has stopped it.
         package var isStopped: Bool
-        fileprivate var parent: Int32
+        /// The process ID of its parent.
+        package var parent: Int32
         fileprivate var flags: UInt32
     }
 

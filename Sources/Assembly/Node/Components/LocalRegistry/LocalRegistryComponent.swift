@@ -39,8 +39,7 @@ extension LocalRegistrySection: NodeComponent {
         let registry = LocalRegistry(store, port: self.port, logger: logger) { client in
             IPAddress(client).map { address in !podRanges.contains { $0.contains(address) } } ?? false
         }
-        // A published port leads to the node's own address, and not to its loopback.
-        let isPublished = PrivateNetwork.isInUse || node.options.hostDirectory != nil
+        let isPublished = NodePlacement(node.options).isBehindPublishedPorts
         try await registry.run(at: isPublished ? node.options.anyAddress : PublishedPort.loopback)
     }
 }

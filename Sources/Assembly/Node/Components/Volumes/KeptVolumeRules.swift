@@ -34,7 +34,7 @@ package enum KeptVolumeRules {
     /// Throws a `BootstrapError` during a restore, which counts on the copies that it has found. While it fills the
     /// disk with its files, the API is still the former one. It blocks.
     package static func checkIsNotBeingRestored(_ options: ClusterOptions) throws {
-        let directories = [options.dataDirectory, options.hostDirectory].compactMap(\.self)
+        let directories = [options.dataDirectory, NodePlacement(options).commandDirectory]
         guard directories.contains(where: { OperationJournal(dataDirectory: $0).isRestoring }) else { return }
         let text = "a restore is running or unfinished, and may need all copies of volumes: see \(command: .status)"
         throw BootstrapError(.notReady, text)

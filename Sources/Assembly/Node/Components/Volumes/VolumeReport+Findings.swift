@@ -289,8 +289,9 @@ extension RemedyStep {
     }
 
     fileprivate static func restoreOfVolumes(on node: String, seenFrom options: ClusterOptions) -> RemedyStep {
-        let own = node == options.nodeName ? options.dataDirectory : NodeSettings.defaults.dataDirectory
-        let command = RemedyStep.martlet(.restore(), in: options.hostDirectory ?? own).command ?? ""
+        let placement = NodePlacement(options)
+        let directory = node == options.nodeName ? placement.commandDirectory : placement.othersCommandDirectory
+        let command = RemedyStep.martlet(.restore(), in: directory).command ?? ""
         return .manual(
             "run `\(command)` on their node, with the last backup that has them; \(command: .verifyBackup) says what a "
                 + "backup holds"

@@ -44,12 +44,12 @@ package struct VolumeReport: Sendable {
     }
 
     /// Throws a `BootstrapError` that says why a command cannot make a report on this node.
-    package static func checkIsAvailable(_ options: ClusterOptions) throws {
+    package static func checkIsAvailable(_ options: ClusterOptions, isRunning: Bool) throws {
         guard !options.isWorker else { throw BootstrapError(.badOption, "run this on a control plane") }
         guard options.volumes.local else {
             throw BootstrapError(.badOption, "no node lists its volumes while --local-volumes is false")
         }
-        guard options.localShape != nil || ProcessLock.holder(path: ClusterLayout(options).pidFile) != nil else {
+        guard isRunning else {
             throw BootstrapError(.notReady, "the control plane is not running: \(command: .up(.detach)) starts it")
         }
     }
@@ -108,16 +108,16 @@ package struct VolumeReport: Sendable {
     /// Returns the command that gives a copy's data to its claim.
     package func recovery(of placed: PlacedCopy) -> RemedyStep {
         let claim = self.claim(of: placed).nonEmpty ?? "NAMESPACE/NAME"
-        return .martlet(.recoverVolume(claim: claim, copy: placed.name), in: self.commandDirectory)
+        return .martlet(
+            .recoverVolume(claim: claim, copy: placed.name),
+            in: NodePlacement(self.options).commandDirectory
+        )
     }
 
     /// Returns the command that erases a copy.
     func erasure(of placed: PlacedCopy) -> RemedyStep {
-        .martlet(.eraseVolume(copy: placed.name), in: self.commandDirectory)
+        .martlet(.eraseVolume(copy: placed.name), in: NodePlacement(self.options).commandDirectory)
     }
-
-    /// The data directory for commands. Those of a local node are run on its host.
-    private var commandDirectory: String { self.options.hostDirectory ?? self.options.dataDirectory }
 
     /// Returns a copy's name with its state and generation.
     package func describe(_ placed: PlacedCopy) -> String {

@@ -1,18 +1,18 @@
 internal import CCrash
 internal import Core
 internal import Glibc
-internal import Linux
+package import Linux
 internal import Reporting
 
 /// The user and group IDs that an ordinary user may give to containers (subuid(5), subgid(5)).
-struct SubordinateIDs {
+package struct SubordinateIDs {
     /// Images use IDs up to that of `nobody`.
     private static let countMin: UInt32 = 65_535
 
     private let mappers: [(program: Program, ranges: [IdentityMap.Range])]
 
     /// Finds those of the calling user. Throws an error that says what root has to do if there are too few.
-    init() throws {
+    package init() throws {
         let account = getpwuid(getuid()).map { String(cString: $0.pointee.pw_name) }
         let name = account ?? CurrentProcess.environment("USER") ?? "\(getuid())"
         let tables = ["/etc/subuid", "/etc/subgid"].map { Files.line($0) ?? "" }
@@ -51,7 +51,7 @@ struct SubordinateIDs {
 
     /// Runs `body` in a child that may read and change all files of this user's clusters. It needs a single thread.
     /// - Throws: `ExitStatus` if the child has failed; it has then printed its error.
-    static func runAsOwner(_ body: () throws -> Void) throws {
+    package static func runAsOwner(_ body: () throws -> Void) throws {
         let ids = getuid() == 0 ? nil : try SubordinateIDs()
         let child = try DetachedProcess { parent in
             martlet_end_with_parent()
@@ -64,14 +64,14 @@ struct SubordinateIDs {
     }
 
     /// Moves this process into a new user namespace, and waits until its parent has called `map`.
-    static func enterNamespace(mappedBy parent: Descriptor) throws {
+    package static func enterNamespace(mappedBy parent: Descriptor) throws {
         try Self.explainingDenial { try CurrentProcess.unshare(.users) }
         try parent.sendByte()
         try parent.waitForByte()
     }
 
     /// Makes the user root in the namespace that a child enters, and maps the other IDs.
-    func map(into child: DetachedProcess) throws {
+    package func map(into child: DetachedProcess) throws {
         try child.channel.waitForByte()
         for (program, ranges) in self.mappers {
             let numbers = ranges.flatMap { [$0.inside, $0.host, $0.count] }.map { "\($0)" }
@@ -87,7 +87,7 @@ struct SubordinateIDs {
     }
 
     /// Runs a step that needs the rights of a user namespace, which distributions withhold in several ways.
-    static func explainingDenial(_ step: () throws -> Void) throws {
+    package static func explainingDenial(_ step: () throws -> Void) throws {
         do {
             try step()
         } catch let error as SyscallError where [EPERM, EACCES, ENOSPC, EINVAL].contains(error.errno) {

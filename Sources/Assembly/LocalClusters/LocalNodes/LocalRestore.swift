@@ -1,5 +1,6 @@
 internal import Backup
 internal import Core
+internal import Lifecycle
 internal import Linux
 internal import Node
 internal import NodeConfiguration
@@ -17,15 +18,34 @@ struct LocalRestore {
     ]
 
     let cluster: LocalCluster
-    let path: String
-    let key: BackupKey?
-    /// True if the backup also replaces the volumes that the nodes still have.
-    let volumes: Bool
-    let confirmation: Confirmation
+    let request: NodeRestore
     let operation: NodeOperation
 
+    /// Has the worker that made the backup restore its volumes.
+    func restoreWorker(_ configuration: ClusterConfiguration) async throws {
+        let restore = WorkerRestore(self.request, as: self.operation)
+        let file = try await restore.verifiedFile(given: configuration.commandLine)
+        let node = try self.cluster.node(named: file.nodeName)
+        if self.request.volumes { try restore.confirm([WorkerRestore.stopWarning(for: node.name)]) }
+        // The node's own journal has the steps.
+        try await self.operation.begin(node.name, leaving: .settled)
+        let arguments =
+            try self.command(replacesVolumes: self.request.volumes) + ["--data-dir", node.options.dataDirectory]
+        try await node.martlet(arguments).filter(\.isOutcomeOfRestore).forEach(Console().emit)
+    }
+
+    private func command(replacesVolumes: Bool) throws -> [String] {
+        let key = try self.request.key?.flags() ?? []
+        return ["restore", Files.absolute(self.request.path), "--force"] + key + (replacesVolumes ? ["--volumes"] : [])
+    }
+
     /// Restores the cluster and starts it. Nothing is stopped before the archive has been verified.
-    func run(_ configuration: ClusterConfiguration, console: Console) async throws {
+    func restoreCluster(_ configuration: ClusterConfiguration) async throws {
+        let console = Console()
+        var configuration = configuration
+        configuration.forgetLostAddress()
+        // The nodes would find a fault in the settings only after all have been stopped.
+        _ = try configuration.options()
         var given = configuration.commandLine
         given[\.$dataDirectory] = nil
         let own = self.cluster.options.document
@@ -33,13 +53,13 @@ struct LocalRestore {
             throw BootstrapError(.badOption, "a cluster of --nodes keeps its settings in a restore: leave out \(flag)")
         }
         // A node reads the key again, once all have been stopped.
-        _ = try self.key?.flags()
+        _ = try self.request.key?.flags()
         let snapshot = ClusterLayout(self.cluster.options).unpackedSnapshot
         let archive = try await console.step("archive") {
             defer { try? Files.remove(snapshot) }
             return try BackupArchive(
-                path: self.path,
-                key: self.key,
+                path: self.request.path,
+                key: self.request.key,
                 unpackingSnapshotTo: snapshot
             )
         }
@@ -49,9 +69,9 @@ struct LocalRestore {
         let installed = (try? InstalledNode.options(in: node.options.dataDirectory)) ?? node.options
         let restored = try ClusterOptions(archive.record)
         NodeRestore.differences(of: archive, restored, from: installed, rejoinsNodes: true).forEach(console.emit)
-        let scope = RestorePlan.scope(replacesVolumes: self.volumes)
+        let scope = RestorePlan.scope(replacesVolumes: self.request.volumes)
         console.line("This stops all nodes with their pods, and takes \(scope) back to the backup.")
-        try self.confirmation.ask(console, ifDeclined: "nothing was changed")
+        try self.request.confirmation.ask(console, ifDeclined: "nothing was changed")
         try await self.operation.begin("unpack the backup", leaving: .settled)
         defer { for volumes in others { volumes.discardStaged() } }
         for volumes in others { try await volumes.stage(console: console) }
@@ -61,13 +81,13 @@ struct LocalRestore {
         try await console.step("network") { try await self.cluster.makeNetwork(console: console) }
         for node in self.cluster.nodes { try await self.cluster.powerOn(node) }
         let (report, failure) = try await console.step(node.name) {
-            try await self.restore(node, replacesVolumes: self.volumes && !archive.volumes.isEmpty)
+            try await self.restore(node, replacesVolumes: self.request.volumes && !archive.volumes.isEmpty)
         }
         report.filter(\.isOutcomeOfRestore).forEach(console.emit)
         for volumes in others { volumes.adopt(console: console) }
         for worker in self.cluster.nodes where !worker.isControlPlane { try BackupSeries.end(of: worker.options) }
         let wasTold = report.contains { $0.topic == .keptVolumes }
-        if !self.volumes, others.contains(where: { !$0.present.isEmpty }), !wasTold {
+        if !self.request.volumes, others.contains(where: { !$0.present.isEmpty }), !wasTold {
             console.emit(RestorePlan.keptNote)
         }
         try await self.operation.begin("join the other nodes", leaving: .unstartable)
@@ -96,7 +116,7 @@ struct LocalRestore {
 
     /// Plans the restore of the volumes of all nodes but the one that made the backup, which restores its own.
     private func volumesOfOthers(in file: BackupFile) throws -> [VolumeRestoration] {
-        guard !self.volumes || !file.nodesWithVolumes.isEmpty else {
+        guard !self.request.volumes || !file.nodesWithVolumes.isEmpty else {
             throw BootstrapError(.badOption, "the backup holds no volumes: leave out --volumes. Nothing was changed")
         }
         return try file.nodesWithVolumes.filter { $0 != file.nodeName }.map { name in
@@ -105,7 +125,7 @@ struct LocalRestore {
                 throw BootstrapError(.badOption, "\(text): \(command: .addNode) adds a node. Nothing was changed")
             }
             let root = ClusterLayout(node.options).volumes
-            return try VolumeRestoration(from: file, of: name, into: root, replaces: self.volumes)
+            return try VolumeRestoration(from: file, of: name, into: root, replaces: self.request.volumes)
         }
     }
 
@@ -116,9 +136,7 @@ struct LocalRestore {
         let endpoint =
             self.cluster.virtualIP.map { "--control-plane-vip=\($0)" }
             ?? "--control-plane-endpoint=\(node.options.ownEndpoint)"
-        let arguments =
-            ["restore", Files.absolute(self.path), "--force", endpoint] + node.ownArguments
-            + (try self.key?.flags() ?? []) + (replacesVolumes ? ["--volumes"] : [])
+        let arguments = try self.command(replacesVolumes: replacesVolumes) + [endpoint] + node.ownArguments
         let identity = "\(ClusterLayout(node.options).store)/identity"
         let store = Files.identity(of: identity)?.inode
         try await self.operation.begin("restore \(node.name)", leaving: .unstartable)

@@ -4,14 +4,16 @@ internal import Glibc
 internal import Identity
 internal import KubernetesAPI
 internal import KubernetesClient
+internal import Lifecycle
 internal import Linux
 internal import Logging
+internal import Machines
 internal import Node
 package import NodeConfiguration
 internal import NodeState
 package import Reporting
 internal import Runtime
-internal import Settings
+package import Settings
 internal import StateFiles
 internal import Supervision
 
@@ -36,6 +38,13 @@ package struct LocalCluster: Sendable {
             throw BootstrapError(.badOption, "this cluster was made without --nodes, and has only one: \(remedy)")
         }
         self = cluster
+    }
+
+    /// Returns the cluster of which a node is a part; nil for a node that has a machine of its own.
+    package static func containing(_ node: ClusterOptions) throws -> LocalCluster? {
+        let placement = NodePlacement(node)
+        guard !placement.ownsMachine else { return nil }
+        return try LocalCluster(installed: InstalledNode.options(in: placement.commandDirectory))
     }
 
     /// All nodes, with the control planes first.
@@ -71,16 +80,6 @@ package struct LocalCluster: Sendable {
 
     private var pendingKeys: NodeStateFile<[String]> { ClusterLayout(self.options).pendingKeys }
 
-    /// The address at which other machines reach the API; nil if it is not published.
-    var publishedEndpoint: ControlPlaneEndpoint? {
-        let ports = PublicationRecord.read(ClusterLayout(self.options))?.open ?? []
-        guard let api = ports.first(where: { $0.nodePort == self.options.apiServer.port }) else { return nil }
-        let named = api.address.flatMap { IPAddress($0) }
-        let isAny = named.map { $0.specialRange == .unspecified } ?? true
-        let host = isAny ? NodeAddress.detect(named?.family ?? self.options.podRange.family) : named
-        return host.map { ControlPlaneEndpoint(host: $0.description, port: api.port) }
-    }
-
     private func node(_ number: Int) -> LocalNode {
         var options = self.options
         options.localNodes = NodeSettings.defaults.localNodes
@@ -97,8 +96,7 @@ package struct LocalCluster: Sendable {
             number: number,
             isControlPlane: number <= self.shape.controlPlanes,
             networks: self.shape.networks,
-            bridge: self.bridge,
-            link: "mn\(number)" + self.options.suffix
+            port: BridgePort(link: "mn\(number)" + self.options.suffix, bridge: self.bridge)
         )
     }
 
@@ -284,7 +282,7 @@ package struct LocalCluster: Sendable {
     private func claim(_ configuration: ClusterConfiguration) async throws {
         try self.checkFitsWhatIsThere(changed: configuration.changed)
         try self.pendingKeys.check(so: "the flags of an interrupted start must be given again")
-        try await Preflight(options: self.options).checkAndClaim()
+        try await self.preflight.checkAndClaim()
         if !self.isBlank {
             let keys = self.pendingKeys.readOrEmpty() + configuration.changed.sorted().map(\.key)
             try self.pendingKeys.update(keys.distinct)
@@ -319,7 +317,7 @@ package struct LocalCluster: Sendable {
     }
 
     private static func stopPods(of node: LocalNode, asAtShutdown: Bool) async throws {
-        guard node.holder != nil, node.isSetUp else { return }
+        guard node.machine.isOn, node.isSetUp else { return }
         // A paused node must be resumed before it can stop its pods.
         try await node.powerOn()
         try await node.martlet([
@@ -343,7 +341,7 @@ package struct LocalCluster: Sendable {
     }
 
     /// Throws if the nodes that exist could not follow a change of these settings.
-    func checkFitsWhatIsThere(changed settings: Set<SettingDescriptor>) throws {
+    package func checkFitsWhatIsThere(changed settings: Set<SettingDescriptor>) throws {
         let before = (try? InstalledNode.options(in: self.options.dataDirectory))
         guard let before, !self.isBlank || DirectoryMarker.ofCluster(in: self.options.dataDirectory) != nil else {
             return
@@ -384,7 +382,7 @@ package struct LocalCluster: Sendable {
         if !settings.isEmpty, let problem = Preflight(options: self.node(1).options).settingProblems.first {
             throw BootstrapError(.badOption, problem)
         }
-        if let changed = differences(among: settings), self.nodes.contains(where: { $0.holder != nil }) {
+        if let changed = differences(among: settings), self.isRunning {
             let remedy = "run \(command: .stop()), and then this command again"
             throw BootstrapError(.badOption, "in this cluster \(changed): \(remedy)")
         }

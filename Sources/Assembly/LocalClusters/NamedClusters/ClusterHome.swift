@@ -4,6 +4,7 @@ internal import Glibc
 internal import Identity
 internal import KubernetesAPI
 internal import Linux
+internal import Machines
 internal import NodeState
 package import Reporting
 internal import Runtime
@@ -24,7 +25,8 @@ package struct ClusterHome: Sendable {
     static let janitorName = "martlet-sweep"
     private static let nameBytesMax = 40
 
-    let directory: String
+    /// Its path.
+    package let directory: String
 
     var clusters: String { self.directory + "/clusters" }
     var saved: String { self.directory + "/saved" }
@@ -215,7 +217,7 @@ package struct ClusterHome: Sendable {
     }
 
     /// Throws if there are clusters or saved ones, which nothing could stop or delete once Martlet is uninstalled.
-    func checkIsUnused() throws {
+    package func checkIsUnused() throws {
         let names = try self.all().map(\.name) + SavedCluster.all(in: self).map { "\($0.name) (saved)" }
         guard !names.isEmpty else { return }
         let remedy = "remove those that you no longer need with `martlet cluster delete`, or add --keep-cluster"

@@ -1,5 +1,6 @@
 internal import Core
 internal import Linux
+internal import Machines
 internal import NodeState
 package import Reporting
 internal import StateFiles
@@ -61,7 +62,7 @@ package struct SavedCluster {
     private func copyStopped(_ cluster: NamedCluster, replacing: Bool) throws {
         let lock = try cluster.files.takeLock()
         defer { withExtendedLifetime(lock) {} }
-        guard try cluster.files.findFirstProcess() == nil else {
+        guard !cluster.files.machine.isOn else {
             throw BootstrapError(.notReady, "another command has started \(cluster.name) again, so nothing was saved")
         }
         try self.home.withUnfinishedDirectory { copy in

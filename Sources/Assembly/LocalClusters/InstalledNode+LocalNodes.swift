@@ -43,8 +43,7 @@ extension InstalledNode {
         {
             throw BootstrapError(.badOption, "the node's data are in \(other.dataDirectory): name it with --data-dir")
         }
-        let local = installed.flatMap(LocalCluster.init)
-        let directories = local?.nodes.map(\.options.dataDirectory) ?? [directory]
+        let directories = installed?.target.nodeOptions.map(\.dataDirectory) ?? [directory]
         return try directories.map { try ImageStore(directory: "\($0)/images") }
     }
 }

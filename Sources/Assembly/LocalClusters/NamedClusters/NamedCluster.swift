@@ -4,6 +4,7 @@ internal import Glibc
 internal import Identity
 internal import Lifecycle
 internal import Linux
+internal import Machines
 internal import Node
 internal import NodeConfiguration
 internal import NodeState
@@ -45,11 +46,10 @@ package struct NamedCluster {
 
     func record() throws -> NamedClusterRecord { try self.files.record() ?? NamedClusterRecord(name: self.name) }
 
-    /// The path of the root directory that its nodes see; nil while it has no namespaces.
-    private var root: String? { (try? self.files.findFirstProcess()).map { "/proc/\($0.pid)/root" } }
-
     /// True while its control plane runs, or the host of its local nodes.
-    var isRunning: Bool { self.root.flatMap { ProcessLock.holder(path: ClusterLayout(below: $0).pidFile) } != nil }
+    var isRunning: Bool {
+        self.files.machine.root.flatMap { ProcessLock.holder(path: ClusterLayout(below: $0).pidFile) } != nil
+    }
 
     // MARK: Starting and stopping
 
@@ -75,7 +75,7 @@ package struct NamedCluster {
             console.emit
         )
         _ = try self.addContext(to: UserKubeconfig(path: self.kubeconfig, context: self.context), self.addresses())
-        guard podTimeout > .zero, let root = self.root else { return }
+        guard podTimeout > .zero, let root = self.files.machine.root else { return }
         let pods = try ResumingPods(kubeconfig: self.kubeconfig, host: ClusterLayout(below: root))
         try ForkedProcess.run { [name] in
             ChosenCluster.name = name
@@ -85,7 +85,7 @@ package struct NamedCluster {
 
     /// Gives a stopped cluster other ports for those of its automatic ones that are taken, or were lost.
     private func replaceTakenPorts() throws {
-        guard try self.files.findFirstProcess() == nil else { return }
+        guard !self.files.machine.isOn else { return }
         try self.home.withLock {
             var record = try self.record()
             var choice = try PortChoice(in: self.home)
@@ -139,7 +139,7 @@ package struct NamedCluster {
     package func stop() throws {
         try OperationJournal(dataDirectory: self.files.layout.dataDirectory).checkIsIdle()
         do {
-            if try self.files.findFirstProcess() != nil { try self.martlet(["stop", "--all"]) }
+            if self.files.machine.isOn { try self.martlet(["stop", "--all"]) }
         } catch {
             Console(standardError: true).warning("the pods are killed, since they could not be stopped.")
         }
@@ -149,14 +149,8 @@ package struct NamedCluster {
     /// Ends the namespaces, with which the kernel removes all processes, mounts, links and rules. The caller has the
     /// lock.
     private func powerOff() throws {
-        if let first = try self.files.findFirstProcess()?.handle {
-            try first.signal(Signal.kill)
-            guard try first.waitForExit(milliseconds: 60_000) else {
-                throw BootstrapError(
-                    .process,
-                    "a process of the cluster \(self.name) does not end: it may wait for a disk"
-                )
-            }
+        guard try self.files.machine.powerOff(waitingMilliseconds: 60_000) else {
+            throw BootstrapError(.process, "a process of the cluster \(self.name) does not end: it may wait for a disk")
         }
         try self.files.cgroup?.remove()
     }
@@ -195,15 +189,14 @@ package struct NamedCluster {
     /// - Throws: `ExitStatus` if it fails, after those have been printed.
     @discardableResult
     func martlet(_ arguments: [String]) throws -> [ConsoleEvent] {
-        let (status, events) = try self.outcome(of: arguments)
-        guard status != 0 else { return events }
-        let silence = ConsoleEvent(.failure, "martlet \(arguments[0]) has ended with status \(status)")
-        (events.isEmpty ? [silence] : events).forEach(Console(standardError: true).emit)
+        let outcome = try self.outcome(of: arguments)
+        guard let failure = outcome.failure else { return outcome.events }
+        (outcome.events.isEmpty ? [failure] : outcome.events).forEach(Console(standardError: true).emit)
         throw ExitStatus(EXIT_FAILURE)
     }
 
-    /// The same, but with the exit status instead of an error.
-    func outcome(of arguments: [String]) throws -> (status: Int32, events: [ConsoleEvent]) {
+    /// The same, but it neither prints nor throws if the command fails.
+    func outcome(of arguments: [String]) throws -> MartletOutcome {
         func start() throws -> (pid: Int32, output: Descriptor) {
             let (reading, writing) = try Descriptor.pipe()
             let pid = try ForkedProcess.start {
@@ -222,6 +215,8 @@ package struct NamedCluster {
         }
         let (pid, pipe) = try start()
         let output = try Files.read(pipe, "the output of martlet", upTo: EventStream.bytesMax)
-        return (try Child.wait(pid: pid), EventStream.events(in: output))
+        let status = try Child.wait(pid: pid)
+        let silence = "martlet \(arguments[0]) has ended with status \(status)"
+        return MartletOutcome(status: status, output: output, failureText: silence)
     }
 }

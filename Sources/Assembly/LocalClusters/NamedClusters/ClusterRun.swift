@@ -1,5 +1,6 @@
 internal import Glibc
 internal import Linux
+internal import Machines
 internal import Reporting
 internal import Supervision
 

@@ -3,6 +3,7 @@ internal import Core
 internal import Glibc
 internal import Lifecycle
 internal import Linux
+internal import Machines
 internal import NodeConfiguration
 internal import NodeState
 internal import Reporting
@@ -63,11 +64,6 @@ package struct IsolatedCluster {
         let usual = NodeSettings.defaults
         let signs = [ClusterLayout.pki(in: usual.dataDirectory), usual.stateDirectory, SettingsFile.defaultPath]
         return signs.contains(where: Files.exists)
-    }
-
-    /// The directory that has the node's /var/lib, as its user sees it; nil unless that cluster has no name.
-    package static var directory: String? {
-        PrivateNetwork.isInUse && NamedClusterRecord.current == nil ? IsolatedFiles()?.data : nil
     }
 
     /// A sentence for a command without `--cluster`, if all of the user's clusters have names; otherwise nil.
@@ -151,7 +147,7 @@ package struct IsolatedCluster {
     private func join(holding lock: Descriptor) throws -> ProcessHandle {
         let cgroup = self.files.cgroup
         let scope = cgroup == nil ? try Self.enterScope() : nil
-        let isRunning = try self.files.findFirstProcess() != nil
+        let isRunning = self.files.machine.isOn
         if !isRunning {
             try Self.checkKernel()
             try cgroup?.make()
@@ -162,7 +158,7 @@ package struct IsolatedCluster {
             if let scope { try ControlGroups.delegate(scope) }
         }
         try cgroup?.delegate()
-        guard let (pid, first) = try self.files.findFirstProcess() else {
+        guard let (pid, first) = self.files.machine.holder else {
             throw BootstrapError(.process, "the cluster's namespaces have ended: run this command again")
         }
         // What this command starts must lie below the root of the cgroup namespace.
@@ -235,7 +231,7 @@ package struct IsolatedCluster {
     }
 
     private func removeFiles() throws {
-        try Files.removeTree(self.files.data + BundleStore.usualPlace)
+        try Files.removeTree(self.files.data + ClusterLayout.bundleDirectory)
         try self.files.remove()
     }
 }

@@ -3,6 +3,7 @@ internal import Core
 internal import Glibc
 internal import Lifecycle
 internal import Linux
+internal import Machines
 internal import NodeConfiguration
 internal import NodeState
 internal import Reporting
@@ -37,8 +38,7 @@ struct NamespaceHolder {
         try self.files.mountShared()
         let first = try DetachedProcess(self.runFirstProcess)
         try first.channel.waitForByte()
-        let identity = IsolatedFiles.identity(of: first.pid).map { $0 + "\n" }.joined()
-        try Files.replace(self.files.firstProcess, with: Array(identity.utf8))
+        try self.files.machine.adopt(holder: first.pid)
         // The bundled connector runs only at the path at which the node has it.
         let own = Mount(source: self.files.data + "/var/lib", target: "/var/lib", flags: [.bind, .recursive])
         try LinuxSystemCalls().mount(own)

@@ -3,20 +3,21 @@ internal import Linux
 internal import Supervision
 
 /// The cgroup that is the root of all others for a named cluster of root's. Its calls need a process with one thread.
-struct ClusterCgroup {
+package struct ClusterCgroup {
     private let name: String
 
-    init(ofDirectory directory: String) {
+    /// Refers to the cgroup of the cluster in a directory. It need not exist.
+    package init(ofDirectory directory: String) {
         let parent = Files.parent(directory)
         let hash = String(FNV1a.hash32((Files.realPath(parent) ?? parent).utf8), radix: 36)
         self.name = "martlet-cluster-\(directory.parts("/").last ?? "")-\(hash)"
     }
 
     /// Returns its directory in each of the machine's hierarchies.
-    func directories() throws -> [String] { try Self.layout().directories(self.name) }
+    package func directories() throws -> [String] { try Self.layout().directories(self.name) }
 
     /// Hands its controllers on, as cgroup v2 requires, unless that has been done. The namespaces must have been made.
-    func delegate() throws {
+    package func delegate() throws {
         guard try Self.layout().isUnified, let directory = try self.directories().first,
             Files.line(directory + "/cgroup.subtree_control")?.nonEmpty == nil
         else { return }
@@ -24,7 +25,7 @@ struct ClusterCgroup {
     }
 
     /// Makes it, in the place of one from an earlier start.
-    func make() throws {
+    package func make() throws {
         try self.remove()
         try ControlGroups.delegateNamespaceRoot()
         for directory in try self.directories() {
@@ -43,7 +44,7 @@ struct ClusterCgroup {
     }
 
     /// Moves this process into it, or into the child that has its processes once it is delegated.
-    func enter() throws {
+    package func enter() throws {
         for directory in try self.directories() {
             let group = Files.exists(directory + "/init") ? directory + "/init" : directory
             try Files.write(Array("0".utf8), to: group + "/cgroup.procs")
@@ -51,7 +52,7 @@ struct ClusterCgroup {
     }
 
     /// Removes it, with the commands that still wait for the cluster's namespaces, which must have ended.
-    func remove() throws {
+    package func remove() throws {
         guard try self.directories().contains(where: Files.exists) else { return }
         for group in [self.name, self.name + "/init"] { try ControlGroups.killProcesses(in: group) }
         try ForkedProcess.run { [name] in try await ControlGroups.remove(name) }

@@ -1,11 +1,12 @@
 internal import Core
-package import Lifecycle
+internal import Lifecycle
 internal import Linux
 package import Node
 internal import NodeConfiguration
 internal import NodeState
 package import Reporting
 internal import Supervision
+internal import Upgrade
 
 /// The upgrade of a cluster of local nodes: a `NodeUpgrade` of each node in turn, and then the host's process.
 package struct LocalUpgrade {

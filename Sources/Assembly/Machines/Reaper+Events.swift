@@ -1,9 +1,9 @@
 internal import Glibc
-internal import Linux
+package import Linux
 
 extension Reaper {
     /// Waits for a signal. Returns all but SIGCHLD that have come, and the children that have ended.
-    func waitForEvents() throws -> (signals: [Int32], exits: [Exit]) {
+    package func waitForEvents() throws -> (signals: [Int32], exits: [Exit]) {
         var poller = Poller()
         _ = poller.add(self.descriptor, for: .reading)
         try poller.wait(milliseconds: -1)
@@ -16,7 +16,7 @@ extension Reaper {
 
     /// Passes signals on to a child until it ends, and returns its status.
     /// - Parameter withheld: the signals that the child gets by itself.
-    func wait(for child: Int32, withholding withheld: Set<Int32> = []) throws -> Int32 {
+    package func wait(for child: Int32, withholding withheld: Set<Int32> = []) throws -> Int32 {
         while true {
             let (signals, exits) = try self.waitForEvents()
             if let exit = exits.first(where: { $0.pid == child }) { return exit.status }

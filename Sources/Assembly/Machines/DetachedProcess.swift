@@ -1,15 +1,17 @@
 internal import Glibc
-internal import Linux
+package import Linux
 internal import Reporting
 
 /// A child that may outlive this process, and a socket to it. The caller must have a single thread.
-struct DetachedProcess {
-    let pid: Int32
-    let channel: Descriptor
+package struct DetachedProcess {
+    /// The child's PID.
+    package let pid: Int32
+    /// This process's end of the socket.
+    package let channel: Descriptor
 
     /// Runs `body` in the child, which gets the other end of the socket. It prints its error itself.
     /// - Parameter kept: the only descriptor that the child inherits beside the standard streams.
-    init(keeping kept: Descriptor? = nil, _ body: (Descriptor) throws -> Void) throws {
+    package init(keeping kept: Descriptor? = nil, _ body: (Descriptor) throws -> Void) throws {
         let (outer, inner) = try UnixSocket.pair()
         if let pid = try CurrentProcess.fork() {
             self.pid = pid
@@ -34,12 +36,12 @@ extension Descriptor {
     func sendByte() throws { try self.writeAll([0]) }
 
     /// Waits for that. If the other side has ended instead, it has printed why.
-    func waitForByte() throws {
+    package func waitForByte() throws {
         guard try !self.read(upTo: 1).isEmpty else { throw ExitStatus(EXIT_FAILURE) }
     }
 
     /// Lets go of the command's terminal, and tells the other side to go on.
-    func detach() throws {
+    package func detach() throws {
         CurrentProcess.redirectStandard(to: try Descriptor(path: "/dev/null", .readWrite))
         try self.sendByte()
     }

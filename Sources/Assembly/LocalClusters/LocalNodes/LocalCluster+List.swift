@@ -1,5 +1,6 @@
 internal import KubernetesAPI
 internal import KubernetesClient
+internal import Lifecycle
 internal import Linux
 package import Logging
 internal import Node

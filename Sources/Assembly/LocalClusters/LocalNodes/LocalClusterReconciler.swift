@@ -1,9 +1,11 @@
 internal import Blocking
 internal import Core
 internal import KubernetesAPI
+internal import Lifecycle
 internal import Linux
 internal import Logging
 internal import Logs
+internal import Machines
 internal import Node
 internal import NodeConfiguration
 internal import NodeState

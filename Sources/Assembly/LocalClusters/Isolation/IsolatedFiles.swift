@@ -2,6 +2,7 @@ internal import ClusterPKI
 internal import Core
 internal import Glibc
 internal import Linux
+internal import Machines
 internal import NodeConfiguration
 internal import NodeState
 internal import Reporting
@@ -41,8 +42,8 @@ struct IsolatedFiles {
 
     init(home: String, data: String? = nil, configuration: String? = nil) {
         self.home = home
-        self.data = (data ?? home + "/.local/share") + "/martlet"
-        self.configuration = (configuration ?? home + "/.config") + "/martlet"
+        self.data = UserDirectories.own(in: data ?? home + "/.local/share")
+        self.configuration = UserDirectories.own(in: configuration ?? home + "/.config")
     }
 
     /// The files of a named cluster, all of which lie in one directory.
@@ -71,8 +72,9 @@ struct IsolatedFiles {
 
     /// The file that commands lock while they start, enter or end the namespaces. It exists as long as the cluster.
     var lock: String { self.data + "/lock" }
-    /// The PID of the namespaces' first process, its start time, and the ID of that boot.
-    var firstProcess: String { self.data + "/first-process" }
+    /// The cluster's namespaces, whose holder is their first process.
+    var machine: Machine { Machine(record: self.firstProcess, recordOutlivesBoot: true) }
+    private var firstProcess: String { self.data + "/first-process" }
     private var root: String { self.data + "/root" }
 
     /// Waits for the `lock`. The cluster that has no name gets its directories first.
@@ -84,21 +86,6 @@ struct IsolatedFiles {
             try file.lockWaiting()
             if file.isStill(at: self.lock) { return file }
         }
-    }
-
-    /// Returns the namespaces' first process; nil if they have ended.
-    func findFirstProcess() throws -> (pid: Int32, handle: ProcessHandle)? {
-        let lines = (Files.line(self.firstProcess) ?? "").parts("\n")
-        guard let pid = lines.first.flatMap({ Int32($0) }), let handle = try? ProcessHandle(pid: pid),
-            lines == Self.identity(of: pid), try !handle.waitForExit(milliseconds: 0)
-        else { return nil }
-        return (pid, handle)
-    }
-
-    /// Returns the lines by which a process is recognized, although PIDs are reused.
-    static func identity(of pid: Int32) -> [String] {
-        let boot = Files.line("/proc/sys/kernel/random/boot_id") ?? ""
-        return ["\(pid)", "\(ProcessHandle.startTime(ofPID: pid) ?? 0)", boot]
     }
 
     /// The outer directory is closed to other users, since images have set-user-ID programs.
@@ -132,8 +119,9 @@ struct IsolatedFiles {
     func mountShared() throws {
         try self.system.mount(Mount(source: "", target: "/", flags: [.recursive, .slave]))
         guard let clusters = self.clusters else { return }
-        for (source, path) in [(clusters.directory, ClusterHome.pathInside), (clusters.bundle, BundleStore.usualPlace)]
-        {
+        for (source, path) in [
+            (clusters.directory, ClusterHome.pathInside), (clusters.bundle, ClusterLayout.bundleDirectory),
+        ] {
             try Files.makeDirectories(self.data + path)
             try self.system.mount(Mount(source: source, target: self.data + path, flags: .bind))
         }

@@ -1,0 +1,93 @@
+package import Diagnostics
+package import Lifecycle
+internal import Linux
+internal import Node
+package import NodeConfiguration
+internal import NodeState
+internal import Reporting
+package import Settings
+internal import Supervision
+
+/// The nodes that a command on this machine is about: the machine's own node, or those of a `LocalCluster`. A command
+/// decides that once, by `ClusterOptions.target`, so that the code of a node never has to ask.
+package protocol CommandTarget: DiagnosticSubject {
+    /// The options of each node.
+    var nodeOptions: [ClusterOptions] { get }
+    /// The checks before a start.
+    var preflight: Preflight { get }
+    /// The address at which other machines reach the API; nil if there is none.
+    var apiEndpoint: ControlPlaneEndpoint? { get }
+
+    /// Throws if the nodes that exist could not follow a change of these settings.
+    func checkFitsWhatIsThere(changed settings: Set<SettingDescriptor>) throws
+    /// Throws if the log in the target's own directory cannot answer a query.
+    func checkHasLog(for query: LogQuery) throws
+    /// Makes a backup, and prints what it contains.
+    func backUp(_ backup: ManualBackup) async throws
+    /// Returns the steps that stop or remove the target.
+    /// - Parameter machine: those for the processes, rules and files of the machine itself.
+    func teardown(around machine: ClusterTeardown) -> any Teardown
+}
+
+extension ClusterOptions {
+    /// The nodes that these options describe.
+    package var target: any CommandTarget { LocalCluster(self) ?? SingleNode(options: self) }
+}
+
+extension ClusterTeardown {
+    /// These steps, with those for the local nodes that the last start has made.
+    package var includingLocalNodes: any Teardown { self.installed?.target.teardown(around: self) ?? self }
+}
+
+extension SingleNode: CommandTarget {
+    package var nodeOptions: [ClusterOptions] { [self.options] }
+    package var preflight: Preflight { Preflight(options: self.options) }
+    package var apiEndpoint: ControlPlaneEndpoint? { self.options.endpoint ?? self.options.ownEndpoint }
+
+    package func checkFitsWhatIsThere(changed settings: Set<SettingDescriptor>) {}
+    package func checkHasLog(for query: LogQuery) {}
+    package func backUp(_ backup: ManualBackup) async throws { try await backup.run(self.options) }
+    package func teardown(around machine: ClusterTeardown) -> any Teardown { machine }
+}
+
+extension LocalCluster: CommandTarget {
+    package var nodeOptions: [ClusterOptions] { self.nodes.map(\.options) }
+
+    package var preflight: Preflight {
+        var preflight = Preflight(options: self.options)
+        preflight.usesMachinesNetwork = false
+        return preflight
+    }
+
+    /// The published port of the API.
+    package var apiEndpoint: ControlPlaneEndpoint? {
+        let ports = PublicationRecord.read(ClusterLayout(self.options))?.open ?? []
+        guard let api = ports.first(where: { $0.nodePort == self.options.apiServer.port }) else { return nil }
+        let named = api.address.flatMap { IPAddress($0) }
+        let isAny = named.map { $0.specialRange == .unspecified } ?? true
+        let host = isAny ? NodeAddress.detect(named?.family ?? self.options.podRange.family) : named
+        return host.map { ControlPlaneEndpoint(host: $0.description, port: api.port) }
+    }
+
+    package func checkHasLog(for query: LogQuery) throws {
+        guard let node = self.nodes.first, !LocalClusterReconciler.components.contains(query.component ?? "") else {
+            return
+        }
+        throw BootstrapError(
+            .badOption,
+            "each node of this cluster has its own log: name one, as in --data-dir \(node.options.dataDirectory)"
+        )
+    }
+
+    /// Runs the command in the network of a control plane, where its store listens, but with the host's files.
+    package func backUp(_ backup: ManualBackup) async throws {
+        let node = try self.servingControlPlane()
+        let command = ["backup", "save", "--all-nodes", "--data-dir", node.options.dataDirectory]
+        let flags = (backup.volumes ? ["--volumes"] : []) + (backup.keyFile.map { ["--key-file=\($0)"] } ?? [])
+        try await node.martlet(command + flags + ["--", backup.path], onlyNetwork: true).forEach(Console().emit)
+    }
+
+    package func teardown(around machine: ClusterTeardown) -> any Teardown {
+        LocalTeardown(cluster: self, host: machine)
+    }
+}
