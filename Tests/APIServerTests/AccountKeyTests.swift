@@ -3,11 +3,12 @@ import Core
 import Documents
 import Foundation
 import Identity
+import TestSupport
 import Testing
 import Transport
 
 /// Keys as openssl and kubeadm make them sign and verify the tokens of service accounts.
-@Suite(.enabled(if: Program.isThere("/usr/bin/openssl"), "there is no /usr/bin/openssl"))
+@Suite(.enabled(if: FileManager.default.isExecutableFile(atPath: "/usr/bin/openssl"), "there is no /usr/bin/openssl"))
 struct AccountKeyTests {
     private static let openssl = "/usr/bin/openssl"
     private static let accounts = "/api/v1/namespaces/default/serviceaccounts"
@@ -30,7 +31,8 @@ struct AccountKeyTests {
 
     @discardableResult
     private func openssl(_ line: String) async throws -> String {
-        let result = try await Program.run(Self.openssl, line.split(separator: " ").map(String.init))
+        let arguments = line.split(separator: " ").map(String.init)
+        let result = try await TestProgram(Self.openssl, arguments, errors: .merged).run()
         #expect(result.status == 0, "\(line): \(result.text)")
         return result.text
     }

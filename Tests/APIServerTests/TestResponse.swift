@@ -1,5 +1,5 @@
 import Documents
-import Foundation
+import TestSupport
 import Transport
 
 /// An answer with its whole body.
@@ -26,16 +26,6 @@ struct TestResponse {
 
     /// The body without the compression that it came in.
     func unpacked() throws -> [UInt8] {
-        let path = FileManager.default.temporaryDirectory.appendingPathComponent("gzip-\(UUID().uuidString)").path
-        defer { try? FileManager.default.removeItem(atPath: path) }
-        try Data(self.bytes).write(to: URL(filePath: path))
-        let process = Process()
-        process.executableURL = URL(filePath: "/bin/zcat")
-        process.arguments = ["-f", path]
-        let pipe = Pipe()
-        process.standardOutput = pipe
-        try process.run()
-        defer { process.waitUntilExit() }
-        return Array(try pipe.fileHandleForReading.readToEnd() ?? Data())
+        try TestProgram("/bin/zcat", ["-f"], errors: .inherited).runBlocking(input: self.bytes).bytes
     }
 }

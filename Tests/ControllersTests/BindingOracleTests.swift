@@ -6,6 +6,7 @@ import Foundation
 import KubernetesAPI
 import KubernetesClient
 import TestPaths
+import TestSupport
 import Testing
 import Wire
 
@@ -15,15 +16,10 @@ struct BindingOracleTests {
     private typealias Volume = CoreV1.PersistentVolume
 
     @Test func bindingsAreThoseOfKubernetes() throws {
-        let process = Process()
-        let output = Pipe()
         let recorded = Repository.path("Tests/StorageComparison/bindings.jsonl.xz")
         let path = ProcessInfo.processInfo.environment["MARTLET_BINDING_CASES"] ?? recorded
-        process.executableURL = URL(filePath: "/usr/bin/xz")
-        process.arguments = ["--decompress", "--force", "--stdout", path]
-        process.standardOutput = output
-        try process.run()
-        let lines = Array(output.fileHandleForReading.readDataToEndOfFile()).split(separator: UInt8(ascii: "\n"))
+        let xz = TestProgram("/usr/bin/xz", ["--decompress", "--force", "--stdout", path], errors: .inherited)
+        let lines = try xz.runBlocking().bytes.split(separator: UInt8(ascii: "\n"))
         #expect(lines.count >= (path == recorded ? 2000 : 1))
         let differences = try lines.compactMap { try Self.difference(JSONParser.parse(Array($0))) }
         #expect(differences.count == 0, "\(differences.prefix(20).joined(separator: "\n"))")

@@ -1,6 +1,7 @@
 import Core
 import Foundation
 import Logging
+import TestSupport
 import Testing
 import Transport
 
@@ -70,15 +71,9 @@ struct HealthCheckTests {
 
     /// Asks until the output is `expected` for as long as the test may take.
     private func ask(_ port: UInt16, until expected: String) async throws {
-        let process = Process()
-        process.executableURL = URL(filePath: "/usr/bin/timeout")
         let question = "curl -s -o /dev/null -w '%{http_code}' http://127.0.0.1:\(port)/healthz"
-        process.arguments = ["30", "sh", "-c", "until [ \"$(\(question))\" = \(expected) ]; do sleep 0.05; done"]
-        // The servers need the thread that `waitUntilExit` would hold.
-        let status = try await withCheckedThrowingContinuation { continuation in
-            process.terminationHandler = { continuation.resume(returning: $0.terminationStatus) }
-            do { try process.run() } catch { continuation.resume(throwing: error) }
-        }
+        let arguments = ["30", "sh", "-c", "until [ \"$(\(question))\" = \(expected) ]; do sleep 0.05; done"]
+        let status = try await TestProgram("/usr/bin/timeout", arguments, errors: .inherited).run().status
         #expect(status == 0, "the answer is never \(expected)")
     }
 

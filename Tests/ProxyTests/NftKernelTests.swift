@@ -327,14 +327,7 @@ struct NftKernelTests {
 
     /// Runs a script in network, mount and process namespaces of its own, which take all it makes with them.
     static func run(_ script: String) throws -> String {
-        let process = Process()
-        process.executableURL = URL(filePath: "/usr/bin/unshare")
-        process.arguments = ["-mnpf", "--mount-proc", "--kill-child", "bash", "-c", script]
-        let output = Pipe()
-        process.standardOutput = output
-        try process.run()
-        let data = output.fileHandleForReading.readDataToEndOfFile()
-        process.waitUntilExit()
-        return String(decoding: data, as: UTF8.self)
+        let arguments = ["-mnpf", "--mount-proc", "--kill-child", "bash", "-c", script]
+        return try TestProgram("/usr/bin/unshare", arguments, errors: .inherited).runBlocking().text
     }
 }

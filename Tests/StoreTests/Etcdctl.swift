@@ -3,11 +3,8 @@ import TestSupport
 
 /// Runs Debian 12's `etcdctl` against a server.
 struct Etcdctl: Sendable {
-    struct Output: Sendable {
-        var status: Int32
-        var text: String
-        var errors: String
-    }
+    private static let environment = ProcessInfo.processInfo.environment.filter { $0.key.hasPrefix("GO") }
+        .merging(["ETCDCTL_API": "3", "PATH": "/usr/bin:/bin"]) { $1 }
 
     var endpoint: String
     var options: [String] = []
@@ -47,56 +44,27 @@ struct Etcdctl: Sendable {
 
     func start(_ arguments: [String]) throws -> Running {
         let output = Pipe()
-        let process = self.makeProcess(arguments)
+        let process = Process()
+        process.executableURL = URL(fileURLWithPath: TestTools.etcdctl)
+        process.arguments = self.flags + arguments
+        process.environment = Self.environment
+        process.standardInput = FileHandle.nullDevice
         process.standardOutput = output
         try process.run()
         return Running(process, output.fileHandleForReading)
     }
 
-    func run(_ arguments: String..., input: String? = nil) async throws -> Output {
+    func run(_ arguments: String..., input: String? = nil) async throws -> TestProgram.Output {
         try await self.run(arguments: arguments, input: input)
     }
 
-    func run(arguments: [String], input: String? = nil) async throws -> Output {
-        try await blocking {
-            let output = Pipe()
-            let errors = Pipe()
-            let process = self.makeProcess(arguments)
-            process.standardOutput = output
-            process.standardError = errors
-            if let input {
-                let pipe = Pipe()
-                process.standardInput = pipe
-                try pipe.fileHandleForWriting.write(contentsOf: Data(input.utf8))
-                try pipe.fileHandleForWriting.close()
-            }
-            try process.run()
-            let text = output.fileHandleForReading.readDataToEndOfFile()
-            let errorText = errors.fileHandleForReading.readDataToEndOfFile()
-            process.waitUntilExit()
-            return Output(
-                status: process.terminationStatus,
-                text: String(decoding: text, as: UTF8.self),
-                errors: String(decoding: errorText, as: UTF8.self)
-            )
-        }
+    func run(arguments: [String], input: String? = nil) async throws -> TestProgram.Output {
+        let words = self.flags + arguments
+        let etcdctl = TestProgram(TestTools.etcdctl, words, environment: Self.environment, errors: .captured)
+        return try await etcdctl.run(input: input ?? "")
     }
 
-    private func makeProcess(_ arguments: [String]) -> Process {
-        let process = Process()
-        process.executableURL = URL(fileURLWithPath: TestTools.etcdctl)
-        // The default of two seconds includes the login. Of two flags the later counts.
-        process.arguments = ["--endpoints", self.endpoint, "--dial-timeout", "30s"] + self.options + arguments
-        process.environment = ProcessInfo.processInfo.environment.filter { $0.key.hasPrefix("GO") }
-            .merging(["ETCDCTL_API": "3", "PATH": "/usr/bin:/bin"]) { $1 }
-        process.standardInput = FileHandle.nullDevice
-        return process
-    }
-}
+    // The default of two seconds includes the login. Of two flags the later counts.
+    private var flags: [String] { ["--endpoints", self.endpoint, "--dial-timeout", "30s"] + self.options }
 
-/// Runs what blocks on a thread that is not one of the few on which tasks run, the server's among them.
-func blocking<Value: Sendable>(_ body: @escaping @Sendable () throws -> Value) async throws -> Value {
-    try await withCheckedThrowingContinuation { continuation in
-        Thread.detachNewThread { continuation.resume(with: Result { try body() }) }
-    }
 }

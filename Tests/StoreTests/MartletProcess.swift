@@ -53,25 +53,8 @@ final class MartletProcess: Sendable {
     }
 
     /// Runs another command of it to its end.
-    static func run(_ arguments: [String]) async throws -> Etcdctl.Output {
-        try await blocking {
-            let output = Pipe()
-            let errors = Pipe()
-            let process = Process()
-            process.executableURL = URL(fileURLWithPath: Self.path)
-            process.arguments = arguments
-            process.standardOutput = output
-            process.standardError = errors
-            try process.run()
-            let text = output.fileHandleForReading.readDataToEndOfFile()
-            let errorText = errors.fileHandleForReading.readDataToEndOfFile()
-            process.waitUntilExit()
-            return Etcdctl.Output(
-                status: process.terminationStatus,
-                text: String(decoding: text, as: UTF8.self),
-                errors: String(decoding: errorText, as: UTF8.self)
-            )
-        }
+    static func run(_ arguments: [String]) async throws -> TestProgram.Output {
+        try await TestProgram(Self.path, arguments, errors: .captured).run()
     }
 
     /// Kills it as the kernel would, in the middle of whatever it does.

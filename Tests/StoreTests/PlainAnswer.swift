@@ -1,4 +1,5 @@
 import Foundation
+import TestSupport
 
 /// An answer to a plain HTTP request, asked for with curl as monitoring would.
 struct PlainAnswer: Sendable {
@@ -24,24 +25,16 @@ struct PlainAnswer: Sendable {
         seconds: Int = 20,
         others: [String] = []
     ) async throws -> PlainAnswer {
-        try await blocking {
-            let process = Process()
-            let output = Pipe()
-            process.executableURL = URL(fileURLWithPath: Self.path)
-            let format = "\n%{http_code}\n%{content_type}\n%header{allow}"
-            let url = "http://127.0.0.1:\(port)\(path)"
-            process.arguments = ["-s", "-m", "\(seconds)", "-X", method, "-w", format] + others + [url]
-            process.standardOutput = output
-            try process.run()
-            let text = String(decoding: output.fileHandleForReading.readDataToEndOfFile(), as: UTF8.self)
-            process.waitUntilExit()
-            let lines = text.split(separator: "\n", omittingEmptySubsequences: false)
-            return PlainAnswer(
-                status: lines.dropLast(2).last.flatMap { Int($0) } ?? 0,
-                type: lines.dropLast().last.map(String.init) ?? "",
-                allowed: lines.last.map(String.init) ?? "",
-                text: lines.dropLast(3).joined(separator: "\n")
-            )
-        }
+        let format = "\n%{http_code}\n%{content_type}\n%header{allow}"
+        let url = "http://127.0.0.1:\(port)\(path)"
+        let arguments = ["-s", "-m", "\(seconds)", "-X", method, "-w", format] + others + [url]
+        let text = try await TestProgram(Self.path, arguments, errors: .inherited).run().text
+        let lines = text.split(separator: "\n", omittingEmptySubsequences: false)
+        return PlainAnswer(
+            status: lines.dropLast(2).last.flatMap { Int($0) } ?? 0,
+            type: lines.dropLast().last.map(String.init) ?? "",
+            allowed: lines.last.map(String.init) ?? "",
+            text: lines.dropLast(3).joined(separator: "\n")
+        )
     }
 }

@@ -53,7 +53,7 @@ struct Kubectl {
     }
 
     func run(_ arguments: [String], input: String = "") async throws -> String {
-        try await Program.run(self.program, self.options + arguments, input: input).text
+        try await TestProgram(self.program, self.options + arguments, errors: .merged).run(input: input).text
     }
 
     /// A command that goes on.

@@ -28,7 +28,8 @@ struct KubectlProgram: Sendable {
 
     /// The minor version; nil for what is none itself, as a program that chooses among others.
     func minor() async throws -> Int? {
-        let version = try await Program.run(self.path, ["version", "--client", "-o", "json"]).text
+        let kubectl = TestProgram(self.path, ["version", "--client", "-o", "json"], errors: .merged)
+        let version = try await kubectl.run().text
         guard !version.contains("-dispatcher") else { return nil }
         return version.firstMatch(of: /"gitVersion": "v1\.([0-9]+)/).flatMap { Int($0.1) }
     }

@@ -6,7 +6,11 @@ enum PythonKubernetes {
     static func output(of program: String, on server: TestServer) async throws -> String {
         var output = ""
         try await Kubectl.run(server) { kubectl in
-            output = try await Program.run(TestTools.python, ["-c", Self.start + program, kubectl.kubeconfig]).text
+            output = try await TestProgram(
+                TestTools.python,
+                ["-c", Self.start + program, kubectl.kubeconfig],
+                errors: .merged
+            ).run().text
         }
         return output
     }

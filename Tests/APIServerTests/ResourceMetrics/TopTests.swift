@@ -84,7 +84,11 @@ struct TopTests {
                     let trimmed = printed.split(separator: "\n").map { String($0.replacing(/[ ]+$/, with: "")) }
                     #expect(trimmed == Array(lines.dropFirst()), "\(lines[0]):\n\(printed)")
                     let arguments = lines[0].split(separator: " ").map(String.init)
-                    let own = try await Program.run(Self.mctl, arguments + ["--kubeconfig", kubectl.kubeconfig]).text
+                    let own = try await TestProgram(
+                        Self.mctl,
+                        arguments + ["--kubeconfig", kubectl.kubeconfig],
+                        errors: .merged
+                    ).run().text
                     #expect(own == printed.replacing("kubectl", with: "mctl"), "mctl \(lines[0])")
                 }
             }

@@ -1,6 +1,7 @@
 import RPC
 import RPCMessages
 import Store
+import TestSupport
 import Testing
 import Wire
 

@@ -136,7 +136,7 @@ extension StoreAuthConfiguration {
 extension Etcdctl {
     struct Failed: Error {
         var arguments: [String]
-        var output: Output
+        var output: TestProgram.Output
     }
 
     /// Root, a user `u` that may do everything with `app/…`, and authentication enabled.

@@ -4,6 +4,7 @@ import Identity
 import RPC
 import RPCMessages
 import Store
+import TestSupport
 import Testing
 import Transport
 import Wire
@@ -67,17 +68,10 @@ import Wire
         let directory = try TemporaryDirectory()
         let key = directory.path + "/key.pem"
         let certificate = directory.path + "/certificate.pem"
-        try await blocking {
-            let process = Process()
-            process.executableURL = URL(fileURLWithPath: Self.openssl)
-            process.arguments = [
-                "req", "-x509", "-newkey", "rsa:2048", "-nodes", "-subj", "/CN=tokens", "-keyout", key, "-out",
-                certificate,
-            ]
-            process.standardError = FileHandle.nullDevice
-            try process.run()
-            process.waitUntilExit()
-        }
+        let arguments = [
+            "req", "-x509", "-newkey", "rsa:2048", "-nodes", "-subj", "/CN=tokens", "-keyout", key, "-out", certificate,
+        ]
+        _ = try await TestProgram(Self.openssl, arguments, errors: .merged).run()
         try await Self.check(
             method,
             certificate: try String(contentsOfFile: certificate, encoding: .utf8),

@@ -63,7 +63,7 @@ final class ComparedCluster: Sendable {
             case .follower: self.value("follower")
             }
         let etcdctl = Etcdctl(endpoint: endpoint)
-        let output: Etcdctl.Output = try await eventualValue("\(step) must succeed") {
+        let output: TestProgram.Output = try await eventualValue("\(step) must succeed") {
             let output = try await etcdctl.run(arguments: words, input: step.input)
             return step.isPatient && output.status != 0 ? nil : output
         }

@@ -1,4 +1,5 @@
 import Foundation
+import TestSupport
 
 /// What a process has below one directory, on a disk that a test can make slow or broken.
 ///
@@ -70,15 +71,9 @@ final class FaultyDisk: Sendable {
     func said() throws -> String { try String(contentsOfFile: self.log, encoding: .utf8) }
 
     private func compile(_ source: String) throws {
-        let process = Process()
-        process.executableURL = URL(fileURLWithPath: Self.compiler ?? "")
-        process.arguments = ["-shared", "-fPIC", "-O1", "-o", self.library, source, "-ldl"]
-        let output = Pipe()
-        process.standardError = output
-        try process.run()
-        let text = String(decoding: output.fileHandleForReading.readDataToEndOfFile(), as: UTF8.self)
-        process.waitUntilExit()
-        guard process.terminationStatus == 0 else { throw Failure(output: text) }
+        let arguments = ["-shared", "-fPIC", "-O1", "-o", self.library, source, "-ldl"]
+        let output = try TestProgram(Self.compiler ?? "", arguments, errors: .captured).runBlocking()
+        guard output.status == 0 else { throw Failure(output: output.errors) }
     }
 
     private static let source = """

@@ -1,4 +1,5 @@
 import Foundation
+import TestSupport
 
 /// A file system in memory that is mounted on a directory, and can be filled.
 final class SmallDisk: Sendable {
@@ -36,14 +37,7 @@ final class SmallDisk: Sendable {
     }
 
     private static func run(_ words: String...) throws {
-        let process = Process()
-        process.executableURL = URL(fileURLWithPath: "/usr/bin/env")
-        process.arguments = words
-        let output = Pipe()
-        process.standardError = output
-        try process.run()
-        let text = String(decoding: output.fileHandleForReading.readDataToEndOfFile(), as: UTF8.self)
-        process.waitUntilExit()
-        guard process.terminationStatus == 0 else { throw Failure(output: text) }
+        let output = try TestProgram("/usr/bin/env", words, errors: .captured).runBlocking()
+        guard output.status == 0 else { throw Failure(output: output.errors) }
     }
 }

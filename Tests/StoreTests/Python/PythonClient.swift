@@ -11,18 +11,8 @@ enum PythonClient {
 
     /// What the program says of a server.
     static func run(_ program: String, against endpoint: String) async throws -> String {
-        try await blocking {
-            let output = Pipe()
-            let process = Process()
-            process.executableURL = URL(fileURLWithPath: TestTools.python)
-            process.arguments = ["-c", program, endpoint]
-            process.environment = Self.environment
-            process.standardOutput = output
-            process.standardError = output
-            try process.run()
-            let text = String(decoding: output.fileHandleForReading.readDataToEndOfFile(), as: UTF8.self)
-            process.waitUntilExit()
-            return text
-        }
+        let arguments = ["-c", program, endpoint]
+        let python = TestProgram(TestTools.python, arguments, environment: Self.environment, errors: .merged)
+        return try await python.run().text
     }
 }
