@@ -561,7 +561,7 @@ let package = Package(
         ),
         .target(
             name: "TransportTestSupport",
-            dependencies: ["Transport", nio, nioPosix],
+            dependencies: ["Core", "Identity", "Transport", nio, nioPosix],
             path: "Tests/TransportTesting",
             swiftSettings: strict
         ),
@@ -630,7 +630,7 @@ let package = Package(
             "APIServerTests",
             [
                 "Core", "Documents", "Wire", "RPCMessages", "KubernetesAPI", "APIRules", "Streams", "Identity",
-                "Transport", "RPC", "Store", "KubernetesClient", "APIServer", "TestSupport", nio, crypto, x509, logging,
+                "Transport", "RPC", "Store", "KubernetesClient", "APIServer", "TestSupport", "TransportTestSupport", nio, crypto, x509, logging,
             ],
             exclude: ["Parity/Transcripts", "WatchTranscripts"]
         ),
@@ -647,14 +647,14 @@ let package = Package(
             [
                 "Core", "Documents", "Wire", "RPCMessages", "KubernetesAPI", "APIRules", "Identity", "Transport",
                 "Store", "RPC", "KubernetesClient", "ControllerRuntime", "APIServer", "Scheduler", "Controllers",
-                "TestSupport", nio, crypto, x509, logging,
+                "TestSupport", "TransportTestSupport", nio, crypto, x509, logging,
             ]
         ),
         tests(
             "KubeletTests",
             [
                 "Core", "Documents", "Wire", "RPCMessages", "KubernetesAPI", "Linux", "Identity", "Transport", "RPC",
-                "Store", "KubernetesClient", "APIServer", "Controllers", "Kubelet", "TestSupport", "CSystemd",
+                "Store", "KubernetesClient", "APIServer", "Controllers", "Kubelet", "TestSupport", "TransportTestSupport", "CSystemd",
                 "Systemd", nio, logging,
             ],
             exclude: ["Transcripts"]

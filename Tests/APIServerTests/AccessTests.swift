@@ -5,6 +5,7 @@ import Identity
 import TestSupport
 import Testing
 import Transport
+import TransportTestSupport
 
 /// Who may do what.
 struct AccessTests {
@@ -45,9 +46,7 @@ struct AccessTests {
                 try foreign.issue(profile, now: now),
                 try server.authority.issue(profile, now: now - .seconds(3600)),
             ] {
-                var tls = TLSClientConfiguration(trust: .authorities(pem: server.authority.certificatePEM))
-                tls.certificateChainPEM = pair.certificatePEM
-                tls.privateKeyPEM = pair.privateKeyPEM
+                let tls = server.authority.clientTLS(showing: pair)
                 let client = try TestServer.client(server.port, tls)
                 let refused = try await TestServer.send(client, "GET", self.pods)
                 #expect(refused.status == 401)
@@ -128,12 +127,7 @@ struct AccessTests {
 
     @Test func componentsDoTheirWorkAndNoMore() async throws {
         try await TestServer.run { server in
-            let node = try TestServer.client(
-                server.port,
-                server.authority,
-                user: "system:node:n",
-                groups: ["system:nodes"]
-            )
+            let node = try server.client(ofNode: "n")
             #expect(try await TestServer.send(node, "GET", "/api/v1/services").status == 200)
             let climbing = try await TestServer.send(node, "GET", self.pods, headers: ["impersonate-user": "admin"])
             #expect(climbing.status == 403)

@@ -209,12 +209,7 @@ struct AdmissionTests {
         try await TestServer.run {
             $0.enabledAdmissionPlugins = ["NodeRestriction"]
         } _: { server in
-            let node = try TestServer.client(
-                server.port,
-                server.authority,
-                user: "system:node:n1",
-                groups: ["system:nodes"]
-            )
+            let node = try server.client(ofNode: "n1")
             func send(_ method: String, _ path: String, _ body: String) async throws -> TestResponse {
                 try await TestServer.send(node, method, path, Array(body.utf8))
             }

@@ -41,13 +41,7 @@ struct ConnectAdmissionTests {
         _ path: String,
         more: HTTPHeaders = [:]
     ) async throws -> TestResponse {
-        let client = try TestServer.client(
-            server.port,
-            server.authority,
-            user: "admin",
-            groups: ["system:masters"],
-            version: .http1
-        )
+        let client = try server.adminClient(version: .http1)
         var headers: HTTPHeaders = ["connection": "Upgrade", "upgrade": "SPDY/3.1"]
         for (name, value) in more { headers.append(name, value) }
         let answer = try await TestServer.send(client, "POST", path, headers: headers)

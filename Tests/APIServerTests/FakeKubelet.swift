@@ -4,6 +4,7 @@ import Identity
 import Logging
 import NIOCore
 import Transport
+import TransportTestSupport
 
 /// Answers as a kubelet would, and says what it was asked.
 struct FakeKubelet: HTTPHandler {
@@ -14,19 +15,10 @@ struct FakeKubelet: HTTPHandler {
     ) async throws {
         let now = SystemWallClock().now()
         let authority = try CertificateAuthority(commonName: "test", now: now)
-        let serving = try authority.issue(
-            CertificateProfile(commonName: "kubelet", ipAddresses: ["127.0.0.1"], usages: [.server]),
-            now: now
-        )
-        let own = try authority.issue(CertificateProfile(commonName: "kube-apiserver", usages: [.client]), now: now)
+        let own = try authority.clientTLS("kube-apiserver", now: now)
         let kubelet = try HTTPServer(
             addresses: [.tcp(host: "127.0.0.1", port: 0)],
-            tls: TLSServerConfiguration(
-                certificateChainPEM: serving.certificatePEM,
-                privateKeyPEM: serving.privateKeyPEM,
-                clientCAPEM: authority.certificatePEM,
-                clientCertificates: .required
-            ),
+            tls: authority.serverTLS("kubelet", clients: .required, now: now),
             logger: Logger(label: "test") { _ in SwiftLogNoOpLogHandler() },
             handler: FakeKubelet()
         )
@@ -34,11 +26,7 @@ struct FakeKubelet: HTTPHandler {
         try await withThrowingTaskGroup(of: Void.self) { group in
             group.addTask { try await kubelet.run() }
             try await TestServer.run(authority: authority) {
-                $0.kubeletClient = TLSClientConfiguration(
-                    trust: .authorities(pem: authority.certificatePEM),
-                    certificateChainPEM: own.certificatePEM,
-                    privateKeyPEM: own.privateKeyPEM
-                )
+                $0.kubeletClient = own
                 configure(&$0)
             } _: { server in
                 try await Self.addNode(server, kubeletPort: port)

@@ -48,13 +48,7 @@ struct PodLogTests {
         let pod = #"{"metadata":{"name":"q"},"spec":{"containers":[{"name":"c","image":"i"}]}}"#
         #expect(try await server.send("POST", pods, pod).status == 201)
         for version in [HTTPClientOptions.Version.http1, .http2] {
-            let client = try TestServer.client(
-                server.port,
-                server.authority,
-                user: "admin",
-                groups: ["system:masters"],
-                version: version
-            )
+            let client = try server.adminClient(version: version)
             let log = try await TestServer.send(client, "GET", pods + "/q/log")
             #expect(log.status == 204)
             #expect(log.bytes.isEmpty)

@@ -214,12 +214,7 @@ struct RoleTests {
             for name in ["used", "unused"] {
                 _ = try await server.send("POST", core + "/secrets", #"{"metadata":{"name":"\#(name)"}}"#)
             }
-            let node = try TestServer.client(
-                server.port,
-                server.authority,
-                user: "system:node:n",
-                groups: ["system:nodes"]
-            )
+            let node = try server.client(ofNode: "n")
             func get(_ path: String) async throws -> Int { try await TestServer.send(node, "GET", path).status }
             #expect(try await get(core + "/secrets/used") == 403)
             let pod = """
@@ -261,12 +256,7 @@ struct RoleTests {
                 """
             }
             #expect(try await server.send("POST", "/api/v1/persistentvolumes", volume("")).status == 201)
-            let node = try TestServer.client(
-                server.port,
-                server.authority,
-                user: "system:node:n",
-                groups: ["system:nodes"]
-            )
+            let node = try server.client(ofNode: "n")
             func get(_ path: String) async throws -> Int { try await TestServer.send(node, "GET", path).status }
             #expect(try await get(core + "/persistentvolumeclaims/p-v") == 200)
             let secrets = "/api/v1/namespaces/kube-system/secrets"

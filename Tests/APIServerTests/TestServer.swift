@@ -7,6 +7,7 @@ import Logging
 import NIOCore
 import Store
 import Transport
+import TransportTestSupport
 import Wire
 
 /// A server on a loopback port over a store in memory.
@@ -51,18 +52,8 @@ struct TestServer: Sendable {
     ) async throws {
         let now = SystemWallClock().now()
         let authority = try authority ?? CertificateAuthority(commonName: "test", now: now)
-        let serving = try authority.issue(
-            CertificateProfile(commonName: "apiserver", ipAddresses: ["127.0.0.1"], usages: [.server]),
-            now: now
-        )
-        var configuration = APIServer.Configuration(
-            tls: TLSServerConfiguration(
-                certificateChainPEM: serving.certificatePEM,
-                privateKeyPEM: serving.privateKeyPEM,
-                clientCAPEM: authority.certificatePEM,
-                clientCertificates: .unverified
-            )
-        )
+        let tls = try authority.serverTLS("apiserver", clients: .unverified, now: now)
+        var configuration = APIServer.Configuration(tls: tls)
         configuration.addresses = [.tcp(host: "127.0.0.1", port: 0)]
         configure(&configuration)
         let logger = Logger(label: "test") { _ in SwiftLogNoOpLogHandler() }
@@ -94,25 +85,7 @@ struct TestServer: Sendable {
         groups: [String] = [],
         version: HTTPClientOptions.Version = .http2
     ) throws -> HTTPClient {
-        try Self.client(port, try Self.credentials(authority, user: user, groups: groups), version: version)
-    }
-
-    /// What a client shows to the server; no certificate where `user` is nil.
-    static func credentials(
-        _ authority: CertificateAuthority,
-        user: String?,
-        groups: [String] = []
-    ) throws -> TLSClientConfiguration {
-        var tls = TLSClientConfiguration(trust: .authorities(pem: authority.certificatePEM))
-        if let user {
-            let pair = try authority.issue(
-                CertificateProfile(commonName: user, organizations: groups, usages: [.client]),
-                now: SystemWallClock().now()
-            )
-            tls.certificateChainPEM = pair.certificatePEM
-            tls.privateKeyPEM = pair.privateKeyPEM
-        }
-        return tls
+        try Self.client(port, try authority.clientTLS(user, groups: groups), version: version)
     }
 
     static func client(
@@ -124,6 +97,16 @@ struct TestServer: Sendable {
         options.version = version
         let logger = Logger(label: "test") { _ in SwiftLogNoOpLogHandler() }
         return try HTTPClient(endpoint: .tcp(host: "127.0.0.1", port: port), tls: tls, options: options, logger: logger)
+    }
+
+    /// A further client of the administrator.
+    func adminClient(version: HTTPClientOptions.Version) throws -> HTTPClient {
+        try Self.client(self.port, self.authority, user: "admin", groups: ["system:masters"], version: version)
+    }
+
+    /// A client with the certificate of a node's kubelet.
+    func client(ofNode name: String) throws -> HTTPClient {
+        try Self.client(self.port, self.authority, user: "system:node:\(name)", groups: ["system:nodes"])
     }
 
     /// Sends a request as the administrator.

@@ -5,6 +5,7 @@ import Identity
 import KubernetesAPI
 import Testing
 import Transport
+import TransportTestSupport
 
 /// Bearer tokens of every kind, and how fast they end.
 struct TokenTests {
@@ -199,9 +200,7 @@ struct TokenTests {
                     CertificateProfile(commonName: name, usages: [.client]),
                     now: SystemWallClock().now()
                 )
-                var tls = TLSClientConfiguration(trust: .authorities(pem: server.authority.certificatePEM))
-                tls.certificateChainPEM = pair.certificatePEM
-                tls.privateKeyPEM = pair.privateKeyPEM
+                let tls = server.authority.clientTLS(showing: pair)
                 let client = try TestServer.client(server.port, tls)
                 let headers: HTTPHeaders = [
                     "x-remote-user": "jane", "x-remote-group": "dev", "x-remote-extra-scopes": "a",

@@ -56,13 +56,7 @@ import Transport
     }
 
     private static func withClient(_ server: TestServer, _ body: (HTTPClient) async throws -> Void) async throws {
-        let client = try TestServer.client(
-            server.port,
-            server.authority,
-            user: "admin",
-            groups: ["system:masters"],
-            version: .http1
-        )
+        let client = try server.adminClient(version: .http1)
         do {
             try await body(client)
         } catch {

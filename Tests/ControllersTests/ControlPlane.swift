@@ -11,6 +11,7 @@ import Store
 import TestSupport
 import Testing
 import Transport
+import TransportTestSupport
 import Wire
 
 /// A whole control plane: store, API server, controllers and scheduler, over TLS on a loopback port; and kubelets that
@@ -39,7 +40,8 @@ struct ControlPlane: Sendable {
             return
         }
         func configuration(_ user: String, _ groups: [String] = []) throws -> ClientConfiguration {
-            try Self.configuration(port: port, authority, user: user, groups, now: issuedAt)
+            let tls = try authority.clientTLS(user, groups: groups, now: issuedAt)
+            return ClientConfiguration(endpoint: .tcp(host: "127.0.0.1", port: port), tls: tls, userAgent: "test")
         }
         let client = try KubernetesClient(configuration("admin", ["system:masters"]), logger: logger)
         let denials = DenialLog()
@@ -93,44 +95,12 @@ struct ControlPlane: Sendable {
         now: Instant,
         _ logger: Logger
     ) async throws -> APIServer {
-        let serving = try authority.issue(
-            CertificateProfile(commonName: "apiserver", ipAddresses: ["127.0.0.1"], usages: [.server]),
-            now: now
-        )
-        var configuration = APIServer.Configuration(
-            tls: TLSServerConfiguration(
-                certificateChainPEM: serving.certificatePEM,
-                privateKeyPEM: serving.privateKeyPEM,
-                clientCAPEM: authority.certificatePEM,
-                clientCertificates: .optional
-            )
-        )
+        let tls = try authority.serverTLS("apiserver", clients: .optional, now: now)
+        var configuration = APIServer.Configuration(tls: tls)
         configuration.addresses = [.tcp(host: "127.0.0.1", port: 0)]
         configuration.serviceAccountKey = try await ServiceAccountKey()
         configuration.clock = clock
         return try APIServer(configuration: configuration, store: store, logger: logger)
-    }
-
-    private static func configuration(
-        port: Int,
-        _ authority: CertificateAuthority,
-        user: String,
-        _ groups: [String],
-        now: Instant
-    ) throws -> ClientConfiguration {
-        let pair = try authority.issue(
-            CertificateProfile(commonName: user, organizations: groups, usages: [.client]),
-            now: now
-        )
-        return ClientConfiguration(
-            endpoint: .tcp(host: "127.0.0.1", port: port),
-            tls: TLSClientConfiguration(
-                trust: .authorities(pem: authority.certificatePEM),
-                certificateChainPEM: pair.certificatePEM,
-                privateKeyPEM: pair.privateKeyPEM
-            ),
-            userAgent: "test"
-        )
     }
 
 }

@@ -5,6 +5,7 @@ import Store
 import TestSupport
 import Testing
 import Transport
+import TransportTestSupport
 
 @Suite(.needs(TestTools.etcdctl))
 struct TLSTests {
@@ -16,11 +17,6 @@ struct TLSTests {
         self.authority = try CertificateAuthority(commonName: "store", now: SystemWallClock().now())
     }
 
-    private func issue(_ name: String, _ usage: CertificateProfile.Usage) throws -> KeyPair {
-        let profile = CertificateProfile(commonName: name, ipAddresses: ["127.0.0.1"], usages: [usage])
-        return try self.authority.issue(profile, now: SystemWallClock().now())
-    }
-
     private func save(_ text: String, _ name: String) throws -> String {
         let path = "\(self.directory.path)/\(name)"
         try Data(text.utf8).write(to: URL(fileURLWithPath: path))
@@ -28,14 +24,9 @@ struct TLSTests {
     }
 
     @Test func servesOnlyWhoHasACertificate() async throws {
-        let pair = try self.issue("server", .server)
-        let tls = TLSServerConfiguration(
-            certificateChainPEM: pair.certificatePEM,
-            privateKeyPEM: pair.privateKeyPEM,
-            clientCAPEM: self.authority.certificatePEM,
-            clientCertificates: .required
-        )
-        let client = try self.issue("client", .client)
+        let tls = try self.authority.serverTLS("server", clients: .required)
+        let profile = CertificateProfile(commonName: "client", usages: [.client])
+        let client = try self.authority.issue(profile, now: SystemWallClock().now())
         let trust = ["--cacert", try self.save(self.authority.certificatePEM, "ca.crt")]
         let own = [
             "--cert", try self.save(client.certificatePEM, "client.crt"),
@@ -49,11 +40,7 @@ struct TLSTests {
             #expect(try await etcdctl.run("get", "secret").status != 0)
 
             let endpoint = HTTPEndpoint.tcp(host: "127.0.0.1", port: port)
-            let ours = TLSClientConfiguration(
-                trust: .authorities(pem: self.authority.certificatePEM),
-                certificateChainPEM: client.certificatePEM,
-                privateKeyPEM: client.privateKeyPEM
-            )
+            let ours = self.authority.clientTLS(showing: client)
             let store = try EtcdStore(endpoints: [endpoint], tls: ours, logger: silentLogger)
             #expect(try await store.get(Array("secret".utf8)).value?.value == Array("kept".utf8))
             await store.shutdown()

@@ -1,6 +1,7 @@
 import Core
 import Identity
 import Transport
+import TransportTestSupport
 
 /// Authorities and certificates for servers and clients on loopback.
 struct TestCertificates {
@@ -34,11 +35,6 @@ struct TestCertificates {
     }
 
     func client(_ name: String? = nil) throws -> TLSClientConfiguration {
-        let pair = try name.map { try self.issue($0, .client) }
-        return TLSClientConfiguration(
-            trust: .authorities(pem: self.authority.certificatePEM),
-            certificateChainPEM: pair?.certificatePEM,
-            privateKeyPEM: pair?.privateKeyPEM
-        )
+        try self.authority.clientTLS(name)
     }
 }

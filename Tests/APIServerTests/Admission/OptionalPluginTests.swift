@@ -170,12 +170,7 @@ struct OptionalPluginTests {
                 "spec":{"nodeName":"n","containers":[{"name":"c","image":"i"}],
                 "resourceClaims":[{"name":"a","resourceClaimName":"b"}]}}
                 """
-            let node = try TestServer.client(
-                server.port,
-                server.authority,
-                user: "system:node:n",
-                groups: ["system:nodes"]
-            )
+            let node = try server.client(ofNode: "n")
             let refused = try await TestServer.send(node, "POST", Self.core + "/pods", Array(pod.utf8))
             #expect(refused.status == 403 && refused.text.contains("reference resourceclaims"), "\(refused.text)")
             await node.shutdown()

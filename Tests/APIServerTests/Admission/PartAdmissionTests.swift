@@ -176,12 +176,7 @@ struct PartAdmissionTests {
             for name in ["mine", "other"] {
                 try await server.make(Self.pods, Self.pod(name, account + #":"\#(name)""#))
             }
-            let node = try TestServer.client(
-                server.port,
-                server.authority,
-                user: "system:node:mine",
-                groups: ["system:nodes"]
-            )
+            let node = try server.client(ofNode: "mine")
             func ask(_ path: String, _ body: String) async throws -> TestResponse {
                 try await TestServer.send(node, "POST", Self.core + path, Array(body.utf8))
             }

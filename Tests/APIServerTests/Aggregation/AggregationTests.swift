@@ -106,13 +106,7 @@ struct AggregationTests {
 
     @Test func connectionsAreUpgraded() async throws {
         try await self.run { server, _ in
-            let client = try TestServer.client(
-                server.port,
-                server.authority,
-                user: "admin",
-                groups: ["system:masters"],
-                version: .http1
-            )
+            let client = try server.adminClient(version: .http1)
             let head = HTTPRequestHead(
                 method: "GET",
                 path: FlunderServer.path + "/echo",

@@ -6,6 +6,7 @@ import KubernetesAPI
 import SwiftASN1
 import Testing
 import Transport
+import TransportTestSupport
 import X509
 
 @testable import APIServer
@@ -88,7 +89,7 @@ struct ImpersonationTests {
                     attributes: .init(),
                     signatureAlgorithm: .ecdsaWithSHA256
                 )
-                var tls = try TestServer.credentials(server.authority, user: nil)
+                var tls = try server.authority.clientTLS(nil)
                 tls.privateKeyPEM = try key.serializeAsPEM().pemString
                 tls.certificateChainPEM = try server.authority.sign(
                     try CertificateRequest(pem: try request.serializeAsPEM().pemString),

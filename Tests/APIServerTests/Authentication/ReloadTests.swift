@@ -5,6 +5,7 @@ import Identity
 import TestSupport
 import Testing
 import Transport
+import TransportTestSupport
 
 /// Files that are read anew while the server runs.
 struct ReloadTests {
@@ -111,9 +112,7 @@ struct ReloadTests {
             } _: { server in
                 func ask(_ authority: CertificateAuthority) async throws -> Int {
                     let pair = try authority.issue(CertificateProfile(commonName: "p", usages: [.client]), now: now)
-                    var tls = TLSClientConfiguration(trust: .authorities(pem: server.authority.certificatePEM))
-                    tls.certificateChainPEM = pair.certificatePEM
-                    tls.privateKeyPEM = pair.privateKeyPEM
+                    let tls = server.authority.clientTLS(showing: pair)
                     let client = try TestServer.client(server.port, tls)
                     let who: HTTPHeaders = ["x-remote-user": "jane", "x-remote-group": "system:masters"]
                     let answer = try await TestServer.send(client, "GET", "/api/v1/pods", headers: who)

@@ -7,6 +7,7 @@ import NIOCore
 import TestSupport
 import Testing
 import Transport
+import TransportTestSupport
 
 /// How fast what was given to somebody is taken back, on connections that are open.
 struct RevocationTests {
@@ -77,9 +78,7 @@ struct RevocationTests {
                     CertificateProfile(commonName: "jane", organizations: ["system:masters"], usages: [.client]),
                     now: now
                 )
-                var tls = TLSClientConfiguration(trust: .authorities(pem: staying.certificatePEM))
-                tls.certificateChainPEM = pair.certificatePEM
-                tls.privateKeyPEM = pair.privateKeyPEM
+                let tls = staying.clientTLS(showing: pair)
                 let jane = try TestServer.client(server.port, tls)
                 #expect(try await Self.get(jane, Self.pods) == 200)
                 let head = HTTPRequestHead(method: "GET", path: Self.core + "/configmaps?watch=1")
@@ -117,9 +116,7 @@ struct RevocationTests {
                 CertificateProfile(commonName: "admin", organizations: ["system:masters"], usages: [.client]),
                 now: SystemWallClock().now()
             )
-            var tls = TLSClientConfiguration(trust: .authorities(pem: server.authority.certificatePEM))
-            tls.certificateChainPEM = pair.certificatePEM
-            tls.privateKeyPEM = pair.privateKeyPEM
+            let tls = server.authority.clientTLS(showing: pair)
             let client = try TestServer.client(server.port, tls)
             #expect(try await Self.get(client, Self.pods, "secret") == 403)
             #expect(try await Self.get(client, Self.pods, "wrong") == 401)

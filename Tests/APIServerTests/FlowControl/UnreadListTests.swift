@@ -8,6 +8,7 @@ import Store
 import TestSupport
 import Testing
 import Transport
+import TransportTestSupport
 import Wire
 
 /// Clients that ask for long lists and do not read them.
@@ -83,7 +84,7 @@ import Wire
             var options = HTTPClientOptions()
             options.streamWindowBytes = 1_000
             let logger = Logger(label: "test") { _ in SwiftLogNoOpLogHandler() }
-            let tls = try TestServer.credentials(server.authority, user: "admin", groups: ["system:masters"])
+            let tls = try server.authority.clientTLS("admin", groups: ["system:masters"])
             let endpoint = HTTPEndpoint.tcp(host: "127.0.0.1", port: server.port)
             let greedy = try HTTPClient(endpoint: endpoint, tls: tls, options: options, logger: logger)
             let before = try ResidentMemory.bytes()

@@ -10,6 +10,7 @@ import Store
 import TestSupport
 import Testing
 import Transport
+import TransportTestSupport
 import Wire
 
 /// An API server that takes bootstrap tokens, with the controllers that approve and sign certificates.
@@ -28,35 +29,16 @@ struct SigningServer: Sendable {
         let now = SystemWallClock().now()
         let authority = try CertificateAuthority(commonName: "test", now: now)
         let store = try await StoreMember.open(dataDirectory: "\(scratch)/store", logger: Self.logger)
-        let serving = try authority.issue(
-            CertificateProfile(commonName: "apiserver", ipAddresses: ["127.0.0.1"], usages: [.server]),
-            now: now
-        )
-        var configuration = APIServer.Configuration(
-            tls: TLSServerConfiguration(
-                certificateChainPEM: serving.certificatePEM,
-                privateKeyPEM: serving.privateKeyPEM,
-                clientCAPEM: authority.certificatePEM,
-                clientCertificates: .optional
-            )
-        )
+        let tls = try authority.serverTLS("apiserver", clients: .optional, now: now)
+        var configuration = APIServer.Configuration(tls: tls)
         configuration.addresses = [.tcp(host: "127.0.0.1", port: 0)]
         configuration.takesBootstrapTokens = true
         configuration.enabledAdmissionPlugins = ["NodeRestriction"]
         let server = try APIServer(configuration: configuration, store: store, logger: Self.logger)
         guard case .tcp(_, let port) = try await server.bind().first else { throw OperationFailure("no address") }
-        let admin = CertificateProfile(commonName: "admin", organizations: ["system:masters"], usages: [.client])
-        let pair = try authority.issue(admin, now: now)
+        let admin = try authority.clientTLS("admin", groups: ["system:masters"], now: now)
         let client = try KubernetesClient(
-            ClientConfiguration(
-                endpoint: .tcp(host: "127.0.0.1", port: port),
-                tls: TLSClientConfiguration(
-                    trust: .authorities(pem: authority.certificatePEM),
-                    certificateChainPEM: pair.certificatePEM,
-                    privateKeyPEM: pair.privateKeyPEM
-                ),
-                userAgent: "test"
-            ),
+            ClientConfiguration(endpoint: .tcp(host: "127.0.0.1", port: port), tls: admin, userAgent: "test"),
             logger: Self.logger
         )
         var manager = ControllerManager.Configuration(

@@ -7,6 +7,7 @@ import RPCMessages
 import Store
 import Testing
 import Transport
+import TransportTestSupport
 import Wire
 
 @Suite struct AuthTokenTests {
@@ -166,36 +167,18 @@ import Wire
 
     @Test func aCertificateNamesTheUserWhoHasNoToken() async throws {
         let authority = try CertificateAuthority(commonName: "store", now: SystemWallClock().now())
-        func issue(_ name: String, _ usage: CertificateProfile.Usage) throws -> KeyPair {
-            let profile = CertificateProfile(commonName: name, ipAddresses: ["127.0.0.1"], usages: [usage])
-            return try authority.issue(profile, now: SystemWallClock().now())
-        }
-        let server = try issue("server", .server)
-        let tls = TLSServerConfiguration(
-            certificateChainPEM: server.certificatePEM,
-            privateKeyPEM: server.privateKeyPEM,
-            clientCAPEM: authority.certificatePEM,
-            clientCertificates: .required
-        )
-        func client(_ name: String) throws -> TLSClientConfiguration {
-            let pair = try issue(name, .client)
-            return TLSClientConfiguration(
-                trust: .authorities(pem: authority.certificatePEM),
-                certificateChainPEM: pair.certificatePEM,
-                privateKeyPEM: pair.privateKeyPEM
-            )
-        }
+        let tls = try authority.serverTLS("server", clients: .required)
         var auth = StoreAuthConfiguration.quick
         auth.trustsCommonNames = true
         try await withServedStore(tls: tls, auth: auth) { port, _ in
-            try await withAuthClient(port: port, tls: try client("u")) { user in
+            try await withAuthClient(port: port, tls: try authority.clientTLS("u")) { user in
                 try await user.setUp()
                 #expect(try await user.put("app/a").isEmpty)
                 #expect(try await user.put("other") == Self.denied)
                 let root = try await user.authenticated("root", "pw")
                 #expect(try await root.put("other").isEmpty, "a token comes first")
             }
-            try await withAuthClient(port: port, tls: try client("stranger")) { (stranger) async throws -> Void in
+            try await withAuthClient(port: port, tls: try authority.clientTLS("stranger")) { (stranger) async throws -> Void in
                 #expect(try await stranger.put("app/a") == Self.denied)
             }
         }
