@@ -7,16 +7,6 @@ struct ApplyPartsTests {
     private static let deployment = "/apis/apps/v1/namespaces/default/deployments/d"
     private static let merge: HTTPHeaders = ["content-type": "application/merge-patch+json"]
 
-    private func apply(
-        _ server: TestServer,
-        _ path: String,
-        _ body: String,
-        manager: String = "a",
-        query: String = ""
-    ) async throws -> TestResponse {
-        try await server.send("PATCH", "\(path)?fieldManager=\(manager)\(query)", body, headers: ApplyTests.headers)
-    }
-
     /// Manager, operation, version, subresource and fields of each entry.
     private func entries(_ response: TestResponse) -> [String] {
         (response["metadata.managedFields"]?.array ?? []).map { entry in
@@ -31,14 +21,13 @@ struct ApplyPartsTests {
                 {"apiVersion":"apps/v1","kind":"Deployment","metadata":{"name":"d"},"spec":{"replicas":7},
                 "status":{"replicas":2,"conditions":[{"type":"Available","status":"True"}]}}
                 """
-            let absent = try await self.apply(server, Self.deployment + "/status", status)
+            let absent = try await server.apply(Self.deployment + "/status", status)
             #expect(absent.status == 404, "a part does not make the whole")
-            _ = try await self.apply(
-                server,
+            _ = try await server.apply(
                 Self.deployment,
                 ApplyTests.deployment(more: "status: {replicas: 9}")
             )
-            let applied = try await self.apply(server, Self.deployment + "/status", status)
+            let applied = try await server.apply(Self.deployment + "/status", status)
             #expect(applied.status == 200)
             #expect(applied["spec.replicas"] == 1)
             #expect(applied["status.replicas"] == 2)
@@ -61,12 +50,12 @@ struct ApplyPartsTests {
                     + #""spec":{"replicas":\#(replicas)}}"#
             }
             let path = Self.deployment + "/scale"
-            #expect(try await self.apply(server, path, scale(2)).status == 404)
-            _ = try await self.apply(server, Self.deployment, ApplyTests.deployment())
-            let refused = try await self.apply(server, path, scale(2), manager: "scaler")
+            #expect(try await server.apply(path, scale(2)).status == 404)
+            _ = try await server.apply(Self.deployment, ApplyTests.deployment())
+            let refused = try await server.apply(path, scale(2), manager: "scaler")
             #expect(refused.status == 409)
             #expect(refused["message"] == #"Apply failed with 1 conflict: conflict with "a": .spec.replicas"#)
-            let forced = try await self.apply(server, path, scale(2), manager: "scaler", query: "&force=true")
+            let forced = try await server.apply(path, scale(2), manager: "scaler", query: "&force=true")
             #expect(forced["kind"] == "Scale")
             #expect(forced["spec.replicas"] == 2)
             let read = try await server.send("GET", Self.deployment)
@@ -74,8 +63,7 @@ struct ApplyPartsTests {
             let entries = self.entries(read)
             #expect(entries.contains(#"scaler Apply apps/v1 scale {"f:spec":{"f:replicas":{}}}"#))
             #expect(entries.first { $0.hasPrefix("a ") }?.contains("f:replicas") == false)
-            let wrong = try await self.apply(
-                server,
+            let wrong = try await server.apply(
                 path,
                 #"{"apiVersion":"apps/v1","kind":"Deployment","metadata":{"name":"d"}}"#
             )
@@ -92,21 +80,20 @@ struct ApplyPartsTests {
                 #"{"apiVersion":"autoscaling/\#(version)","kind":"HorizontalPodAutoscaler","metadata":{"name":"h"},"#
                     + #""spec":{"scaleTargetRef":{"kind":"Deployment","name":"d","apiVersion":"apps/v1"},\#(members)}}"#
             }
-            let created = try await self.apply(
-                server,
+            let created = try await server.apply(
                 path("v1"),
                 body("v1", #""maxReplicas":3,"minReplicas":2"#)
             )
             #expect(created.status == 201, "\(created.text)")
-            let refused = try await self.apply(server, path("v2"), body("v2", #""maxReplicas":4"#), manager: "b")
+            let refused = try await server.apply(path("v2"), body("v2", #""maxReplicas":4"#), manager: "b")
             #expect(refused["message"] == #"Apply failed with 1 conflict: conflict with "a": .spec.maxReplicas"#)
-            let shared = try await self.apply(server, path("v2"), body("v2", #""maxReplicas":3"#), manager: "b")
+            let shared = try await server.apply(path("v2"), body("v2", #""maxReplicas":3"#), manager: "b")
             #expect(
                 self.entries(shared).map { $0.prefix { $0 != "{" } }.sorted() == [
                     "a Apply autoscaling/v1 ", "b Apply autoscaling/v2 ",
                 ]
             )
-            let less = try await self.apply(server, path("v1"), body("v1", #""maxReplicas":3"#))
+            let less = try await server.apply(path("v1"), body("v1", #""maxReplicas":3"#))
             #expect(less["spec.minReplicas"] == 1, "applied before, and not now: the default")
         }
     }
@@ -122,7 +109,7 @@ struct ApplyPartsTests {
                 headers: Self.merge
             )
             let body = #"{"apiVersion":"v1","kind":"ConfigMap","metadata":{"name":"c"},"data":{"y":"2"}}"#
-            let applied = try await self.apply(server, path + "/c", body)
+            let applied = try await server.apply(path + "/c", body)
             #expect(applied["data"] == ["x": "1", "y": "2"])
             #expect(
                 self.entries(applied) == [
@@ -146,8 +133,7 @@ struct ApplyPartsTests {
                 path + "?fieldManager=kubectl-create",
                 #"{"metadata":{"name":"c","annotations":{"\#(name)":\#(note)}},"data":{"x":"1","y":"9"}}"#
             )
-            let refused = try await self.apply(
-                server,
+            let refused = try await server.apply(
                 path + "/c",
                 config(#""data":{"x":"2","y":"2"}"#),
                 manager: "kubectl"
@@ -158,9 +144,9 @@ struct ApplyPartsTests {
                     + ".data.y",
                 "y was changed since, x was not"
             )
-            let other = try await self.apply(server, path + "/c", config(#""data":{"x":"2"}"#), manager: "b")
+            let other = try await server.apply(path + "/c", config(#""data":{"x":"2"}"#), manager: "b")
             #expect(other.status == 409, "only kubectl takes over")
-            let applied = try await self.apply(server, path + "/c", config(#""data":{"x":"2"}"#), manager: "kubectl")
+            let applied = try await server.apply(path + "/c", config(#""data":{"x":"2"}"#), manager: "kubectl")
             #expect(applied.status == 200)
             #expect(applied["data"] == ["x": "2", "y": "9"])
             #expect(

@@ -30,43 +30,25 @@ struct ApplyTests {
         """
     }
 
-    private func apply(
-        _ server: TestServer,
-        _ path: String,
-        _ body: String,
-        manager: String = "a",
-        query: String = ""
-    ) async throws -> TestResponse {
-        try await server.send("PATCH", "\(path)?fieldManager=\(manager)\(query)", body, headers: Self.headers)
-    }
-
-    /// Manager, operation, subresource and fields of each entry.
-    private func entries(_ response: TestResponse) -> [String] {
-        (response["metadata.managedFields"]?.array ?? []).map { entry in
-            ["manager", "operation", "subresource"].compactMap { entry[$0]?.string }.joined(separator: " ") + " "
-                + (entry["fieldsV1"]?.text ?? "")
-        }
-    }
-
     @Test func makesAnObjectAndChangesIt() async throws {
         try await TestServer.run { server in
             let path = Self.deployments + "/d"
-            let created = try await self.apply(server, path, Self.deployment())
+            let created = try await server.apply(path, Self.deployment())
             #expect(created.status == 201)
             #expect(created["spec.template.spec.containers.0.ports.0.protocol"] == "TCP", "defaults are set")
             #expect(
-                self.entries(created) == [
+                created.managedFields == [
                     #"a Apply {"f:spec":{"f:replicas":{},"f:selector":{},"f:template":{"f:metadata":{"f:labels":"#
                         + #"{"f:a":{}}},"f:spec":{"f:containers":{"k:{\"name\":\"c\"}":{".":{},"f:image":{},"#
                         + #""f:name":{},"f:ports":{"k:{\"containerPort\":80,\"protocol\":\"TCP\"}":{".":{},"#
                         + #""f:containerPort":{}}}}}}}}}"#
                 ]
             )
-            let same = try await self.apply(server, path, Self.deployment())
+            let same = try await server.apply(path, Self.deployment())
             #expect(same.status == 200)
             #expect(same["metadata.resourceVersion"] == created["metadata.resourceVersion"])
             #expect(same["metadata.managedFields"] == created["metadata.managedFields"])
-            let refused = try await self.apply(server, path, Self.deployment(replicas: "2"), manager: "b")
+            let refused = try await server.apply(path, Self.deployment(replicas: "2"), manager: "b")
             #expect(refused.status == 409)
             #expect(refused["reason"] == "Conflict")
             #expect(
@@ -82,8 +64,7 @@ struct ApplyTests {
                     ]
                 ]
             )
-            let forced = try await self.apply(
-                server,
+            let forced = try await server.apply(
                 path,
                 Self.deployment(replicas: "2"),
                 manager: "b",
@@ -91,29 +72,29 @@ struct ApplyTests {
             )
             #expect(forced["spec.replicas"] == 2)
             #expect(forced["metadata.generation"] == 2)
-            #expect(self.entries(forced).first { $0.hasPrefix("a ") }?.contains("replicas") == false)
+            #expect(forced.managedFields.first { $0.hasPrefix("a ") }?.contains("replicas") == false)
         }
     }
 
     @Test func updatesAndAppliesTakeFromEachOther() async throws {
         try await TestServer.run { server in
             let path = Self.maps + "/c"
-            _ = try await self.apply(server, path, Self.map(#""data":{"x":"1","y":"1"}"#))
+            _ = try await server.apply(path, Self.map(#""data":{"x":"1","y":"1"}"#))
             let put = try await server.send(
                 "PUT",
                 path + "?fieldManager=u",
                 #"{"metadata":{"name":"c"},"data":{"x":"2","y":"1"}}"#
             )
             #expect(
-                self.entries(put) == [#"a Apply {"f:data":{"f:y":{}}}"#, #"u Update {"f:data":{"f:x":{}}}"#]
+                put.managedFields == [#"a Apply {"f:data":{"f:y":{}}}"#, #"u Update {"f:data":{"f:x":{}}}"#]
             )
-            let refused = try await self.apply(server, path, Self.map(#""data":{"x":"1","y":"1"}"#))
+            let refused = try await server.apply(path, Self.map(#""data":{"x":"1","y":"1"}"#))
             #expect(
                 refused["message"] == #"Apply failed with 1 conflict: conflict with "u" using v1: .data.x"#
             )
-            let less = try await self.apply(server, path, Self.map(#""data":{}"#))
+            let less = try await server.apply(path, Self.map(#""data":{}"#))
             #expect(less["data"] == ["x": "2"])
-            #expect(self.entries(less) == [#"a Apply {"f:data":{}}"#, #"u Update {"f:data":{"f:x":{}}}"#])
+            #expect(less.managedFields == [#"a Apply {"f:data":{}}"#, #"u Update {"f:data":{"f:x":{}}}"#])
         }
     }
 
@@ -127,7 +108,7 @@ struct ApplyTests {
                 anonymous["message"]?.string == #"PatchOptions.meta.k8s.io "" is invalid: fieldManager: "#
                     + "Required value: is required for apply patch"
             )
-            let dry = try await self.apply(server, path, body, query: "&dryRun=All")
+            let dry = try await server.apply(path, body, query: "&dryRun=All")
             #expect(dry.status == 201)
             #expect(try await server.send("GET", path).status == 404)
             let merge: HTTPHeaders = ["content-type": "application/merge-patch+json"]
@@ -138,13 +119,13 @@ struct ApplyTests {
                     + "may not be specified for non-apply patch"
             )
             let twice = #"{"apiVersion":"v1","kind":"ConfigMap","metadata":{"name":"c"},"data":{"x":"1","x":"2"}}"#
-            let strict = try await self.apply(server, path, twice, query: "&fieldValidation=Strict")
+            let strict = try await server.apply(path, twice, query: "&fieldValidation=Strict")
             #expect(strict.status == 400)
             #expect(
                 strict["message"]?.string == "error strict decoding YAML: error converting YAML to JSON: yaml: "
                     + "unmarshal errors:\n" + #"  line 1: key "x" already set in map"#
             )
-            let warned = try await self.apply(server, path, twice)
+            let warned = try await server.apply(path, twice)
             #expect(warned.status == 201)
             #expect(warned.headers.all("warning") == [#"299 - "line 1: key \"x\" already set in map""#])
         }
@@ -154,7 +135,7 @@ struct ApplyTests {
         try await TestServer.run { server in
             let path = Self.maps + "/c"
             func rejection(_ body: String) async throws -> String {
-                let response = try await self.apply(server, path, body)
+                let response = try await server.apply(path, body)
                 return "\(response.status) \(response["message"]?.string ?? "")"
             }
             let head = #"{"apiVersion":"v1","kind":"ConfigMap""#
@@ -194,7 +175,7 @@ struct ApplyTests {
             #expect(
                 try await rejection("a: [").hasPrefix("400 error decoding YAML: error converting YAML to JSON: yaml:")
             )
-            _ = try await self.apply(server, path, Self.map(#""data":{"x":"1"}"#))
+            _ = try await server.apply(path, Self.map(#""data":{"x":"1"}"#))
             let stale = try await rejection(
                 #"\#(head),"metadata":{"name":"c","resourceVersion":"1"},"data":{"x":"1"}}"#
             )

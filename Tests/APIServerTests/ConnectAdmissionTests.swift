@@ -12,22 +12,6 @@ struct ConnectAdmissionTests {
     private static let registrations = "/apis/admissionregistration.k8s.io/v1"
     private static let exec = "/api/v1/namespaces/default/pods/p/exec"
 
-    private static func hook(_ url: String, _ authority: CertificateAuthority, _ resources: String) -> String {
-        """
-        {"metadata":{"name":"h"},"webhooks":[{"name":"a.example.com","clientConfig":{"url":"\(url)","caBundle":
-        "\(Base64.encode(Array(authority.certificatePEM.utf8)))"},"rules":[{"operations":["CONNECT"],"apiGroups":[""],
-        "apiVersions":["v1"],"resources":[\(resources)]}],"sideEffects":"None","admissionReviewVersions":["v1"]}]}
-        """
-    }
-
-    private static func review(_ body: JSONValue, _ response: [(String, JSONValue)]) -> JSONValue {
-        let uid = body["request"]?["uid"] ?? .null
-        return .object([
-            "apiVersion": "admission.k8s.io/v1", "kind": "AdmissionReview",
-            "response": .object(JSONObject([("uid", uid)] + response)),
-        ])
-    }
-
     private static func addPod(_ server: TestServer) async throws {
         try await server.make(
             "/api/v1/namespaces/default/pods",
@@ -56,10 +40,15 @@ struct ConnectAdmissionTests {
             asked.withLock { $0 = body["request"] }
             let isShell = body["request"]?["object"]?["command"]?.array?.first == "sh"
             let status: JSONValue = ["message": "no shells", "code": 403]
-            return Self.review(body, [("allowed", .bool(!isShell)), ("status", status)])
+            return WebhookServer.review(body, [("allowed", .bool(!isShell)), ("status", status)])
         } _: { url in
             try await TestServer.run { server in
-                let body = Self.hook(url, authority, #""pods/exec","nodes/proxy""#)
+                let body = WebhookServer.configuration(
+                    url,
+                    authority,
+                    operation: "CONNECT",
+                    resources: #""pods/exec","nodes/proxy""#
+                )
                 try await server.make(Self.registrations + "/validatingwebhookconfigurations", body)
                 let query = "?command=sh&command=-c&container=c&stdin=true&stdout=1&tty=false"
                 try await eventually { try await server.send("POST", Self.exec + query).status == 403 }
@@ -100,7 +89,7 @@ struct ConnectAdmissionTests {
         let patch = #"[{"op":"replace","path":"/command/0","value":"safe"},{"op":"add","path":"/tty","value":true}]"#
         try await WebhookServer.run(authority) { _, body in
             let encoded = JSONValue.string(Base64.encode(Array(patch.utf8)))
-            return Self.review(body, [("allowed", true), ("patchType", "JSONPatch"), ("patch", encoded)])
+            return WebhookServer.review(body, [("allowed", true), ("patchType", "JSONPatch"), ("patch", encoded)])
         } _: { url in
             try await FakeKubelet.run { server in
                 try await Self.addPod(server)
@@ -109,7 +98,7 @@ struct ConnectAdmissionTests {
                 #expect(plain.text == "/exec/default/p/c?output=1&command=a&command=b%20c")
                 try await server.make(
                     Self.registrations + "/mutatingwebhookconfigurations",
-                    Self.hook(url, authority, #""pods/*""#)
+                    WebhookServer.configuration(url, authority, operation: "CONNECT", resources: #""pods/*""#)
                 )
                 var text = ""
                 try await eventually {
@@ -202,11 +191,11 @@ struct ConnectAdmissionTests {
     func kubectlTellsOfTheDenial() async throws {
         let authority = try CertificateAuthority(commonName: "hooks", now: SystemWallClock().now())
         try await WebhookServer.run(authority) { _, body in
-            Self.review(body, [("allowed", false), ("status", ["message": "no shells", "code": 403])])
+            WebhookServer.review(body, [("allowed", false), ("status", ["message": "no shells", "code": 403])])
         } _: { url in
             try await FakeKubelet.run { server in
                 try await Self.addPod(server)
-                let body = Self.hook(url, authority, #""pods/exec""#)
+                let body = WebhookServer.configuration(url, authority, operation: "CONNECT", resources: #""pods/exec""#)
                 try await server.make(Self.registrations + "/validatingwebhookconfigurations", body)
                 try await eventually { try await server.send("POST", Self.exec + "?command=sh").status == 403 }
                 try await Kubectl.run(server) { kubectl in

@@ -11,14 +11,6 @@ struct FieldTrackingTests {
     ]
     private static let path = "/api/v1/namespaces/default/configmaps"
 
-    /// Manager, operation, subresource and fields of each entry.
-    private func entries(_ response: TestResponse) -> [String] {
-        (response["metadata.managedFields"]?.array ?? []).map { entry in
-            ["manager", "operation", "subresource"].compactMap { entry[$0]?.string }.joined(separator: " ") + " "
-                + (entry["fieldsV1"]?.text ?? "")
-        }
-    }
-
     @Test func whoWritesAFieldOwnsIt() async throws {
         try await TestServer.run { server in
             let one = Self.path + "/c"
@@ -27,12 +19,12 @@ struct FieldTrackingTests {
                 Self.path + "?fieldManager=maker",
                 #"{"metadata":{"name":"c"},"data":{"a":"1","b":"2"}}"#
             )
-            #expect(self.entries(created) == [#"maker Update {"f:data":{".":{},"f:a":{},"f:b":{}}}"#])
+            #expect(created.managedFields == [#"maker Update {"f:data":{".":{},"f:a":{},"f:b":{}}}"#])
             #expect(created["metadata.managedFields.0.apiVersion"] == "v1")
             #expect(created["metadata.managedFields.0.fieldsType"] == "FieldsV1")
             let patched = try await server.send("PATCH", one, #"{"data":{"b":"3"}}"#, headers: Self.merge)
             #expect(
-                self.entries(patched).sorted() == [
+                patched.managedFields.sorted() == [
                     #"maker Update {"f:data":{".":{},"f:a":{}}}"#, #"patcher Update {"f:data":{"f:b":{}}}"#,
                 ]
             )
@@ -64,8 +56,8 @@ struct FieldTrackingTests {
                 {"metadata":{"labels":{"a":"b"}},"spec":{"containers":[{"name":"c","image":"i"}]}}}}
                 """
             let created = try await server.send("POST", path + "?fieldManager=maker", body)
-            #expect(self.entries(created).count == 1)
-            #expect(self.entries(created).first?.contains(#""f:replicas":{}"#) == true)
+            #expect(created.managedFields.count == 1)
+            #expect(created.managedFields.first?.contains(#""f:replicas":{}"#) == true)
             _ = try await server.send(
                 "PATCH",
                 path + "/d/status",
@@ -74,7 +66,7 @@ struct FieldTrackingTests {
             )
             _ = try await server.send("PATCH", path + "/d/scale", #"{"spec":{"replicas":2}}"#, headers: Self.merge)
             let read = try await server.send("GET", path + "/d")
-            let entries = self.entries(read)
+            let entries = read.managedFields
             #expect(entries.contains(#"patcher Update status {"f:status":{"f:replicas":{}}}"#))
             #expect(entries.contains(#"patcher Update scale {"f:spec":{"f:replicas":{}}}"#))
             #expect(entries.first { $0.hasPrefix("maker") }?.contains("f:replicas") == false)

@@ -13,20 +13,6 @@ struct MatchConditionTests {
     private static let group = "/apis/admissionregistration.k8s.io/v1"
     private static let maps = "/api/v1/namespaces/default/configmaps"
 
-    private static func configuration(
-        _ url: String,
-        _ authority: CertificateAuthority,
-        _ conditions: String,
-        policy: String = "Fail"
-    ) -> String {
-        """
-        {"metadata":{"name":"h"},"webhooks":[{"name":"a.example.com","clientConfig":{"url":"\(url)","caBundle":
-        "\(Base64.encode(Array(authority.certificatePEM.utf8)))"},"rules":[{"operations":["CREATE"],"apiGroups":[""],
-        "apiVersions":["v1"],"resources":["configmaps"]}],"sideEffects":"None","admissionReviewVersions":["v1"],
-        "failurePolicy":"\(policy)","matchConditions":[\(conditions)]}]}
-        """
-    }
-
     private static func create(_ server: TestServer, _ name: String, _ data: String = "{}") async throws -> TestResponse
     {
         try await server.send("POST", Self.maps, #"{"metadata":{"name":"\#(name)"},"data":\#(data)}"#)
@@ -43,13 +29,11 @@ struct MatchConditionTests {
         let asked = Mutex(0)
         try await WebhookServer.run(authority) { _, review in
             asked.withLock { $0 += 1 }
-            return .object([
-                "apiVersion": "admission.k8s.io/v1", "kind": "AdmissionReview",
-                "response": ["uid": review["request"]?["uid"] ?? .null, "allowed": false],
-            ])
+            return WebhookServer.review(review, [("allowed", false)])
         } _: { url in
             try await TestServer.run { server in
-                let configuration = Self.configuration(url, authority, conditions, policy: policy)
+                let more = #","failurePolicy":"\#(policy)","matchConditions":[\#(conditions)]"#
+                let configuration = WebhookServer.configuration(url, authority, more: more)
                 let answer = try await server.send("POST", "\(Self.group)/\(plural)", configuration)
                 #expect(answer.status == 201, "\(answer.text)")
                 try await body(server) { asked.withLock { $0 } }
@@ -103,7 +87,8 @@ struct MatchConditionTests {
         let authority = try CertificateAuthority(commonName: "hooks", now: SystemWallClock().now())
         try await TestServer.run { server in
             let conditions = #"{"name":"a","expression":"params.x"},{"name":"a","expression":""},{"expression":"'x'"}"#
-            let body = Self.configuration("https://127.0.0.1:1/", authority, conditions)
+            let more = #","failurePolicy":"Fail","matchConditions":[\#(conditions)]"#
+            let body = WebhookServer.configuration("https://127.0.0.1:1/", authority, more: more)
             let answer = try await server.send("POST", "\(Self.group)/validatingwebhookconfigurations", body)
             #expect(answer.status == 422)
             let causes = answer["details"]?["causes"]?.array ?? []

@@ -24,6 +24,14 @@ struct TestResponse {
         return value
     }
 
+    /// Manager, operation, subresource and fields of each entry.
+    var managedFields: [String] {
+        (self["metadata.managedFields"]?.array ?? []).map { entry in
+            ["manager", "operation", "subresource"].compactMap { entry[$0]?.string }.joined(separator: " ") + " "
+                + (entry["fieldsV1"]?.text ?? "")
+        }
+    }
+
     /// The body without the compression that it came in.
     func unpacked() throws -> [UInt8] {
         try TestProgram("/bin/zcat", ["-f"], errors: .inherited).runBlocking(input: self.bytes).bytes

@@ -119,6 +119,11 @@ struct TestServer: Sendable {
         try await Self.send(self.admin, method, path, body.map { Array($0.utf8) }, headers: headers)
     }
 
+    /// Sends a server-side apply as the administrator.
+    func apply(_ path: String, _ body: String, manager: String = "a", query: String = "") async throws -> TestResponse {
+        try await self.send("PATCH", "\(path)?fieldManager=\(manager)\(query)", body, headers: ApplyTests.headers)
+    }
+
     static func send(
         _ client: HTTPClient,
         _ method: String,

@@ -10,6 +10,31 @@ struct WebhookServer: HTTPHandler {
     /// The answer to a request: JSON, or nil for 404.
     let answer: @Sendable (_ path: String, _ body: JSONValue) async -> JSONValue?
 
+    /// A configuration `h` with one webhook. `more` has further members of the webhook, each after a comma.
+    static func configuration(
+        _ url: String,
+        _ authority: CertificateAuthority,
+        operation: String = "CREATE",
+        resources: String = #""configmaps""#,
+        more: String = ""
+    ) -> String {
+        """
+        {"metadata":{"name":"h"},"webhooks":[{"name":"a.example.com","clientConfig":{"url":"\(url)","caBundle":
+        "\(Base64.encode(Array(authority.certificatePEM.utf8)))"},"rules":[{"operations":["\(operation)"],
+        "apiGroups":[""],"apiVersions":["v1"],"resources":[\(resources)]}],"sideEffects":"None",
+        "admissionReviewVersions":["v1"]\(more)}]}
+        """
+    }
+
+    /// The AdmissionReview that answers `request` with these members.
+    static func review(_ request: JSONValue, _ response: [(String, JSONValue)]) -> JSONValue {
+        let uid = request["request"]?["uid"] ?? .null
+        return .object([
+            "apiVersion": "admission.k8s.io/v1", "kind": "AdmissionReview",
+            "response": .object(JSONObject([("uid", uid)] + response)),
+        ])
+    }
+
     /// Runs `body` with the URL of a server whose certificate `authority` has issued.
     static func run(
         _ authority: CertificateAuthority,

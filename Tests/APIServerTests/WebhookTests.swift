@@ -11,20 +11,6 @@ import Transport
 struct WebhookTests {
     private static let maps = "/api/v1/namespaces/default/configmaps"
 
-    private func configuration(
-        _ kind: String,
-        _ url: String,
-        _ authority: CertificateAuthority,
-        _ more: String = ""
-    ) -> String {
-        """
-        {"metadata":{"name":"h"},"webhooks":[{"name":"a.example.com","clientConfig":{"url":"\(url)","caBundle":
-        "\(Base64.encode(Array(authority.certificatePEM.utf8)))"},"rules":[{"operations":["CREATE"],"apiGroups":[""],
-        "apiVersions":["v1"],"resources":["configmaps"]}],"sideEffects":"None","admissionReviewVersions":["v1"]
-        \(more)}]}
-        """
-    }
-
     private func install(_ server: TestServer, _ plural: String, _ body: String) async throws {
         let path = "/apis/admissionregistration.k8s.io/v1/\(plural)"
         let answer = try await server.send("POST", path, body)
@@ -35,14 +21,6 @@ struct WebhookTests {
         try await server.send("POST", Self.maps + query, #"{"metadata":{"name":"\#(name)"},"data":{"a":"b"}}"#)
     }
 
-    private static func review(_ request: JSONValue, _ response: [(String, JSONValue)]) -> JSONValue {
-        let uid = request["request"]?["uid"] ?? .null
-        return .object([
-            "apiVersion": "admission.k8s.io/v1", "kind": "AdmissionReview",
-            "response": .object(JSONObject([("uid", uid)] + response)),
-        ])
-    }
-
     @Test func validatingWebhooksRefuseAndWarn() async throws {
         let authority = try CertificateAuthority(commonName: "hooks", now: SystemWallClock().now())
         let asked = Mutex<JSONValue?>(nil)
@@ -50,13 +28,13 @@ struct WebhookTests {
             asked.withLock { $0 = body }
             let isBad = body["request"]?["name"] == "bad"
             let status: JSONValue = .object(["message": "it is bad", "code": 403, "reason": "Forbidden"])
-            return Self.review(
+            return WebhookServer.review(
                 body,
                 [("allowed", .bool(!isBad)), ("status", status), ("warnings", ["mind the gap"])]
             )
         } _: { url in
             try await TestServer.run { server in
-                let body = self.configuration("Validating", url, authority)
+                let body = WebhookServer.configuration(url, authority)
                 try await self.install(server, "validatingwebhookconfigurations", body)
                 try await eventually { try await self.create(server, "bad").status == 403 }
                 let refused = try await self.create(server, "bad")
@@ -93,7 +71,7 @@ struct WebhookTests {
             """
         try await WebhookServer.run(authority) { path, body in
             guard path.hasPrefix("/mutate?timeout=5s") else { return nil }
-            return Self.review(
+            return WebhookServer.review(
                 body,
                 [
                     ("allowed", true), ("patchType", "JSONPatch"),
@@ -106,7 +84,7 @@ struct WebhookTests {
                     ,"timeoutSeconds":5,"namespaceSelector":
                     {"matchExpressions":[{"key":"off","operator":"DoesNotExist"}]}
                     """
-                let body = self.configuration("Mutating", url + "/mutate", authority, more)
+                let body = WebhookServer.configuration(url + "/mutate", authority, more: more)
                 try await self.install(server, "mutatingwebhookconfigurations", body)
                 try await eventually {
                     try await self.create(server, "dry", query: "?dryRun=All")["data.c"] == "d"
@@ -132,7 +110,7 @@ struct WebhookTests {
         try await WebhookServer.run(authority) { path, body in
             if path.hasPrefix("/wrong") { return .object(["apiVersion": "v1", "kind": "Pod"]) }
             if path.hasPrefix("/slow") { try? await untilCancelled() }
-            return Self.review(body, [("allowed", true)])
+            return WebhookServer.review(body, [("allowed", true)])
         } _: { url in
             for (path, trusted, expected) in [
                 ("/wrong", authority, "received invalid webhook response: expected webhook response of"),
@@ -144,7 +122,7 @@ struct WebhookTests {
             ] {
                 try await TestServer.run { server in
                     let more = #","timeoutSeconds":\#(path == "/slow" ? 1 : 30)"#
-                    let body = self.configuration("Validating", url + path, trusted, more)
+                    let body = WebhookServer.configuration(url + path, trusted, more: more)
                     try await self.install(server, "validatingwebhookconfigurations", body)
                     try await eventually {
                         try await self.create(server, "x", query: "?dryRun=All").status == 500
@@ -168,10 +146,10 @@ struct WebhookTests {
     @Test func sideEffectsForbidDryRuns() async throws {
         let authority = try CertificateAuthority(commonName: "hooks", now: SystemWallClock().now())
         try await WebhookServer.run(authority) { _, body in
-            Self.review(body, [("allowed", true)])
+            WebhookServer.review(body, [("allowed", true)])
         } _: { url in
             try await TestServer.run { server in
-                let body = self.configuration("Validating", url, authority)
+                let body = WebhookServer.configuration(url, authority)
                     .replacing(#""sideEffects":"None""#, with: #""sideEffects":"NoneOnDryRun""#)
                 try await self.install(server, "validatingwebhookconfigurations", body)
                 #expect(try await self.create(server, "x", query: "?dryRun=All").status == 201)

@@ -22,12 +22,8 @@ struct CustomApplyTests {
         manager: String,
         part: String = ""
     ) async throws -> TestResponse {
-        try await server.send(
-            "PATCH",
-            "\(CustomDefinition.tabs)/a\(part)?fieldManager=\(manager)",
-            CustomDefinition.object("a", spec: spec),
-            headers: ApplyTests.headers
-        )
+        let object = CustomDefinition.object("a", spec: spec)
+        return try await server.apply("\(CustomDefinition.tabs)/a\(part)", object, manager: manager)
     }
 
     private func fields(_ response: TestResponse, of manager: String) -> String? {
