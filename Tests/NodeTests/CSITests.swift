@@ -17,8 +17,7 @@ import Wire
     private static func run(
         _ body: (RuntimeFixture, KubeletFixture, TestCSIDriver, KubeletFixture.Cluster) async throws -> Void
     ) async throws {
-        try await RuntimeFixture.run { runtime in
-            try await runtime.importBusybox()
+        try await RuntimeFixture.withBusybox { runtime in
             let root = runtime.scratch + "/kubelet"
             let registry = root + "/plugins_registry"
             // As a driver of a manifest has it: by a link.
@@ -118,8 +117,7 @@ import Wire
                     Self.mount(&$0)
                     $0.spec.securityContext = CoreV1.PodSecurityContext { $0.fsGroup = 2000 }
                 }
-                kubelet.pods.update(pod)
-                _ = try await kubelet.wait(for: pod) { $0.phase == "Running" }
+                try await kubelet.start(pod)
                 pods.append(pod)
             }
             try await eventually { (try? Files.read("\(driver.directory)/v1/log"))?.count ?? 0 >= 16 }
@@ -145,8 +143,7 @@ import Wire
     @Test func theNextKubeletTakesAVolumeDown() async throws {
         try await Self.run { runtime, kubelet, driver, cluster in
             let pod = kubelet.pod("a", "sleep 600") { Self.mount(&$0) }
-            kubelet.pods.update(pod)
-            _ = try await kubelet.wait(for: pod) { $0.phase == "Running" }
+            try await kubelet.start(pod)
             let count = driver.calls.count
             try await KubeletFixture.run(runtime, cluster, csi: kubelet.tools.csi) { next in
                 var known = pod
@@ -169,8 +166,7 @@ import Wire
                 $0.spec.volumes[0].volumeSource.persistentVolumeClaim = nil
                 $0.spec.volumes[0].volumeSource.csi = CoreV1.CSIVolumeSource { $0.driver = TestCSIDriver.name }
             }
-            kubelet.pods.update(pod)
-            _ = try await kubelet.wait(for: pod) { $0.phase == "Running" }
+            try await kubelet.start(pod)
             try await eventually { try await kubelet.log(pod) == "made\n" }
             #expect(driver.calls.count == 1 && driver.calls[0].hasPrefix("publish csi-"))
             #expect(driver.state.withLock { $0.attributes }["csi.storage.k8s.io/ephemeral"] == "true")
@@ -192,8 +188,7 @@ import Wire
                     }
                 ]
             }
-            kubelet.pods.update(pod)
-            _ = try await kubelet.wait(for: pod) { $0.phase == "Running" }
+            try await kubelet.start(pod)
             try await eventually { try await kubelet.log(pod) == "5\n" }
             try await kubelet.delete(pod)
             try await eventually { driver.calls == ["stage v1", "publish v1", "unpublish v1", "unstage v1"] }
@@ -292,8 +287,7 @@ import Wire
             for name in ["a", "b"] {
                 driver.state.withLock { $0.calls = [] }
                 let pod = kubelet.pod(name, "sleep 600") { Self.mount(&$0) }
-                kubelet.pods.update(pod)
-                _ = try await kubelet.wait(for: pod) { $0.phase == "Running" }
+                try await kubelet.start(pod)
                 #expect(driver.calls.suffix(2) == ["stage v1", "publish v1"])
                 try await kubelet.delete(pod)
                 try await eventually { driver.calls.last == "unstage v1" }
@@ -424,8 +418,7 @@ import Wire
                     state.drivers[TestCSIDriver.name]?.spec.serviceAccountTokenInSecrets = isSecret
                 }
                 let pod = kubelet.pod("\(isSecret)", "true") { Self.mount(&$0) }
-                kubelet.pods.update(pod)
-                _ = try await kubelet.wait(for: pod) { $0.phase == "Running" }
+                try await kubelet.start(pod)
                 let places = driver.state.withLock { [$0.secrets, $0.attributes] }
                 #expect(places.map { $0["csi.storage.k8s.io/serviceAccount.tokens"] != nil } == [isSecret, !isSecret])
                 try await kubelet.delete(pod)
@@ -503,8 +496,7 @@ import Wire
                 }
             }
             let pod = kubelet.pod("a", "sleep 600") { Self.mount(&$0) }
-            kubelet.pods.update(pod)
-            _ = try await kubelet.wait(for: pod) { $0.phase == "Running" }
+            try await kubelet.start(pod)
             let expander = kubelet.tools.expander
             await expander.expandAll(of: kubelet.pods)
             #expect(!driver.calls.contains { $0.hasPrefix("expand") }, "its controller has not made it larger yet")
@@ -530,8 +522,7 @@ import Wire
             // A volume that has grown without a pod is expanded before the next one starts.
             cluster.state.withLock { $0.claims["claim"]?.status.capacity = ["storage": small] }
             let next = kubelet.pod("b", "sleep 600") { Self.mount(&$0) }
-            kubelet.pods.update(next)
-            _ = try await kubelet.wait(for: next) { $0.phase == "Running" }
+            try await kubelet.start(next)
             #expect(driver.calls.last == "expand v1 to 2147483648")
             try await kubelet.delete(next)
         }

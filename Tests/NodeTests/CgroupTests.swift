@@ -38,16 +38,8 @@ import Wire
         Self.layout?.directories(group.path(.cgroupfs)).contains(where: Files.exists) ?? false
     }
 
-    private static func limits(_ amounts: [String: String]) -> CoreV1.ResourceRequirements {
-        CoreV1.ResourceRequirements {
-            $0.limits = amounts.mapValues { Resource.Quantity((try? Quantity($0)) ?? .zero) }
-            $0.requests = $0.limits
-        }
-    }
-
     @Test func aPodIsHeldToItsLimitsAndItsGroupGoesWithIt() async throws {
-        try await RuntimeFixture.run { runtime in
-            try await runtime.importBusybox()
+        try await RuntimeFixture.withBusybox { runtime in
             let cluster = KubeletFixture.Cluster()
             try await KubeletFixture.run(
                 runtime,
@@ -57,10 +49,9 @@ import Wire
             ) { kubelet in
                 let script = "(while true; do sleep 30 & done) 2>/dev/null; exec sleep 600"
                 let pod = kubelet.pod("bomb", script) {
-                    $0.spec.containers[0].resources = Self.limits(["cpu": "500m", "memory": "64Mi"])
+                    $0.spec.containers[0].resources = ResourceTests.limits(["cpu": "500m", "memory": "64Mi"])
                 }
-                kubelet.pods.update(pod)
-                _ = try await kubelet.wait(for: pod) { $0.phase == "Running" }
+                try await kubelet.start(pod)
                 let group = CgroupName.pod(pod, kubelet.configuration)
                 let expected = CgroupSettings(
                     cpuShares: 512,
@@ -81,8 +72,7 @@ import Wire
     }
 
     @Test func aPodThatHasEndedNeedsNoGroup() async throws {
-        try await RuntimeFixture.run { runtime in
-            try await runtime.importBusybox()
+        try await RuntimeFixture.withBusybox { runtime in
             let cluster = KubeletFixture.Cluster()
             try await KubeletFixture.run(runtime, cluster, groupsPods: true) { kubelet in
                 let pod = kubelet.pod("short", "true") { $0.spec.restartPolicy = "Never" }

@@ -27,8 +27,7 @@ import Wire
     }
 
     @Test func whatCRIAsksForHolds() async throws {
-        try await RuntimeFixture.run { runtime in
-            try await runtime.importBusybox()
+        try await RuntimeFixture.withBusybox { runtime in
             let user = try await self.run(runtime, "user", "id -u; id -g; id -G; touch /x 2>/dev/null || echo no") {
                 $0.linux.securityContext.runAsUsername = "web"
                 $0.linux.securityContext.supplementalGroups = [77]
@@ -73,8 +72,7 @@ import Wire
     }
 
     @Test func containersOfOneImageShareNoVariables() async throws {
-        try await RuntimeFixture.run { runtime in
-            try await runtime.importBusybox()
+        try await RuntimeFixture.withBusybox { runtime in
             let first = try await self.run(runtime, "first", "echo $FROM $OWN") {
                 $0.envs = [
                     CRI.KeyValue {
@@ -89,8 +87,7 @@ import Wire
     }
 
     @Test func theOutputOfAContainerWithoutALogReachesAttachedClients() async throws {
-        try await RuntimeFixture.run { runtime in
-            try await runtime.importBusybox()
+        try await RuntimeFixture.withBusybox { runtime in
             let pod = runtime.sandboxConfig("pod")
             let sandbox = try await runtime.runSandbox(pod)
             var config = runtime.containerConfig("c", "while echo hello; do sleep 0.1; done")
@@ -108,8 +105,7 @@ import Wire
     }
 
     @Test func endsAreToldApart() async throws {
-        try await RuntimeFixture.run { runtime in
-            try await runtime.importBusybox()
+        try await RuntimeFixture.withBusybox { runtime in
             let well = try await self.run(runtime, "well", "true")
             #expect(well.status.exitCode == 0)
             #expect(well.status.reason == "Completed")

@@ -9,8 +9,7 @@ import Wire
 /// What is left on the node of pods that have ended.
 @Suite(.isolatedRoot) struct EndedPodTests {
     @Test func anEndedPodKeepsItsContainersUntilTheNodeIsShort() async throws {
-        try await RuntimeFixture.run { runtime in
-            try await runtime.importBusybox()
+        try await RuntimeFixture.withBusybox { runtime in
             try await KubeletFixture.run(runtime, KubeletFixture.Cluster()) { kubelet in
                 let done = kubelet.pod("done", "echo done") { $0.spec.restartPolicy = "Never" }
                 let evicted = kubelet.pod("evicted", "trap 'exit 0' TERM; sleep 600 & wait")

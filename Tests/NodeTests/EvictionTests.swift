@@ -22,8 +22,7 @@ import Wire
     }
 
     @Test func aVolumeThatOutgrowsItsLimitTakesItsPodAlong() async throws {
-        try await RuntimeFixture.run { runtime in
-            try await runtime.importBusybox()
+        try await RuntimeFixture.withBusybox { runtime in
             let cluster = KubeletFixture.Cluster()
             try await KubeletFixture.run(runtime, cluster) { kubelet in
                 let pod = kubelet.pod("greedy", "dd if=/dev/zero of=/scratch/f bs=1M count=3; echo full; sleep 600") {
@@ -42,8 +41,7 @@ import Wire
                         }
                     ]
                 }
-                kubelet.pods.update(pod)
-                _ = try await kubelet.wait(for: pod) { $0.phase == "Running" }
+                try await kubelet.start(pod)
                 try await eventually { try await kubelet.log(pod).contains("full") }
                 let manager = try Self.manager(kubelet)
                 async let _ = manager.enforceLimits()
@@ -56,48 +54,40 @@ import Wire
     }
 
     @Test func aContainerThatFillsItsLayerTakesItsPodAlong() async throws {
-        try await RuntimeFixture.run { runtime in
-            try await runtime.importBusybox()
-            try await KubeletFixture.run(runtime, KubeletFixture.Cluster()) { kubelet in
-                let pod = kubelet.pod("filler", "dd if=/dev/zero of=/f bs=1M count=3; echo full; sleep 600") {
-                    $0.spec.containers[0].resources.limits = [
-                        "ephemeral-storage": Resource.Quantity { $0.string = "2Mi" }
-                    ]
-                }
-                kubelet.pods.update(pod)
-                _ = try await kubelet.wait(for: pod) { $0.phase == "Running" }
-                try await eventually { try await kubelet.log(pod).contains("full") }
-                let manager = try Self.manager(kubelet)
-                async let _ = manager.enforceLimits()
-                let status = try await kubelet.wait(for: pod) { $0.phase == "Failed" }
-                #expect(status.reason == "Evicted")
-                let text = "Pod ephemeral local storage usage exceeds the total limit of containers 2Mi. "
-                #expect(status.message == text)
-                try await kubelet.delete(pod)
+        try await KubeletFixture.withBusybox { kubelet in
+            let pod = kubelet.pod("filler", "dd if=/dev/zero of=/f bs=1M count=3; echo full; sleep 600") {
+                $0.spec.containers[0].resources.limits = [
+                    "ephemeral-storage": Resource.Quantity { $0.string = "2Mi" }
+                ]
             }
+            try await kubelet.start(pod)
+            try await eventually { try await kubelet.log(pod).contains("full") }
+            let manager = try Self.manager(kubelet)
+            async let _ = manager.enforceLimits()
+            let status = try await kubelet.wait(for: pod) { $0.phase == "Failed" }
+            #expect(status.reason == "Evicted")
+            let text = "Pod ephemeral local storage usage exceeds the total limit of containers 2Mi. "
+            #expect(status.message == text)
+            try await kubelet.delete(pod)
         }
     }
 
     /// These files lie on the node's disk, outside of the container's layer.
     @Test(arguments: ["/etc/hosts", "/dev/termination-log"])
     func theKubeletsFilesCountTowardsThePodsLimit(_ path: String) async throws {
-        try await RuntimeFixture.run { runtime in
-            try await runtime.importBusybox()
-            try await KubeletFixture.run(runtime, KubeletFixture.Cluster()) { kubelet in
-                let pod = kubelet.pod("filler", "dd if=/dev/zero of=\(path) bs=1M count=3; echo full; sleep 600") {
-                    $0.spec.containers[0].resources.limits = [
-                        "ephemeral-storage": Resource.Quantity { $0.string = "2Mi" }
-                    ]
-                }
-                kubelet.pods.update(pod)
-                _ = try await kubelet.wait(for: pod) { $0.phase == "Running" }
-                try await eventually { try await kubelet.log(pod).contains("full") }
-                let manager = try Self.manager(kubelet)
-                async let _ = manager.enforceLimits()
-                let status = try await kubelet.wait(for: pod) { $0.phase == "Failed" }
-                #expect(status.reason == "Evicted")
-                try await kubelet.delete(pod)
+        try await KubeletFixture.withBusybox { kubelet in
+            let pod = kubelet.pod("filler", "dd if=/dev/zero of=\(path) bs=1M count=3; echo full; sleep 600") {
+                $0.spec.containers[0].resources.limits = [
+                    "ephemeral-storage": Resource.Quantity { $0.string = "2Mi" }
+                ]
             }
+            try await kubelet.start(pod)
+            try await eventually { try await kubelet.log(pod).contains("full") }
+            let manager = try Self.manager(kubelet)
+            async let _ = manager.enforceLimits()
+            let status = try await kubelet.wait(for: pod) { $0.phase == "Failed" }
+            #expect(status.reason == "Evicted")
+            try await kubelet.delete(pod)
         }
     }
 
@@ -120,8 +110,7 @@ import Wire
     }
 
     @Test func aFullDiskCostsThePodBeyondItsLimitAndNoLargerOne() async throws {
-        try await RuntimeFixture.run { runtime in
-            try await runtime.importBusybox()
+        try await RuntimeFixture.withBusybox { runtime in
             let threshold = [
                 EvictionThreshold(signal: .nodeFSAvailable, value: .amount(Quantity(1000 << 40, format: .binarySI)))
             ]
@@ -137,8 +126,7 @@ import Wire
                     ]
                 }
                 for pod in [large, greedy] {
-                    kubelet.pods.update(pod)
-                    _ = try await kubelet.wait(for: pod) { $0.phase == "Running" }
+                    try await kubelet.start(pod)
                     try await eventually { try await kubelet.log(pod).contains("full") }
                 }
                 let manager = try Self.manager(kubelet)
@@ -153,8 +141,7 @@ import Wire
     }
 
     @Test func aDiskThatWasShortCostsPodsUntilTheMinimumReclaimIsFree() async throws {
-        try await RuntimeFixture.run { runtime in
-            try await runtime.importBusybox()
+        try await RuntimeFixture.withBusybox { runtime in
             let threshold = EvictionThreshold(
                 signal: .nodeFSAvailable,
                 value: .amount(Quantity(1, format: .binarySI)),
@@ -164,8 +151,7 @@ import Wire
             try await KubeletFixture.run(runtime, cluster, configure: { $0.evictionThresholds = [threshold] }) {
                 kubelet in
                 let pod = kubelet.pod("only", "sleep 600")
-                kubelet.pods.update(pod)
-                _ = try await kubelet.wait(for: pod) { $0.phase == "Running" }
+                try await kubelet.start(pod)
                 let manager = try Self.manager(kubelet)
                 var state = manager.begin()
                 await manager.look(&state)
@@ -184,8 +170,7 @@ import Wire
     }
 
     @Test func aShortNodeEvictsItsGreediestPodAndRefusesNewOnes() async throws {
-        try await RuntimeFixture.run { runtime in
-            try await runtime.importBusybox()
+        try await RuntimeFixture.withBusybox { runtime in
             let cluster = KubeletFixture.Cluster()
             // More than there is: the node is short from the start.
             let threshold = [
@@ -197,8 +182,7 @@ import Wire
                 let greedy = kubelet.pod("greedy", "mkfifo /f; exec 3<>/f; dd if=/dev/zero of=/f bs=40M count=1")
                 let modest = kubelet.pod("modest", "sleep 600")
                 for pod in [greedy, modest] {
-                    kubelet.pods.update(pod)
-                    _ = try await kubelet.wait(for: pod) { $0.phase == "Running" }
+                    try await kubelet.start(pod)
                 }
                 let reader = PodUsageReader(context: kubelet.context)
                 try await eventually {

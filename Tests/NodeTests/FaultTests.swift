@@ -61,8 +61,7 @@ import Wire
     }
 
     @Test func aPodWhoseLinkSomebodyDeletedIsAttachedAnew() async throws {
-        try await RuntimeFixture.run { runtime in
-            try await runtime.importBusybox()
+        try await RuntimeFixture.withBusybox { runtime in
             let pod = runtime.sandboxConfig("pod")
             let sandbox = try await runtime.runSandbox(pod)
             let id = try await runtime.createContainer(sandbox, pod, runtime.containerConfig("c", "sleep 1000"))
@@ -82,8 +81,7 @@ import Wire
     }
 
     @Test func aFloodOfOutputIsLoggedWhole() async throws {
-        try await RuntimeFixture.run { runtime in
-            try await runtime.importBusybox()
+        try await RuntimeFixture.withBusybox { runtime in
             let pod = runtime.sandboxConfig("pod")
             let sandbox = try await runtime.runSandbox(pod)
             let line = String(repeating: "x", count: 199)

@@ -10,13 +10,11 @@ import Wire
 @Suite(.isolatedRoot, .serialized) struct ForcedDeletionTests {
     /// Nodes may not even ask for pods that are not theirs, and what is gone is nobody's.
     @Test func theKubeletForgetsThem() async throws {
-        try await RuntimeFixture.run { runtime in
-            try await runtime.importBusybox()
+        try await RuntimeFixture.withBusybox { runtime in
             let cluster = KubeletFixture.Cluster()
             try await KubeletFixture.run(runtime, cluster) { kubelet in
                 let pod = kubelet.pod("forced", "sleep 1000")
-                kubelet.pods.update(pod)
-                _ = try await kubelet.wait(for: pod) { $0.phase == "Running" }
+                try await kubelet.start(pod)
                 cluster.state.withLock { _ = $0.gone.insert(pod.metadata.uid) }
                 kubelet.pods.remove(uid: pod.metadata.uid)
                 try await kubelet.waitUntilForgotten(pod)
@@ -28,16 +26,14 @@ import Wire
 
     /// The scheduler sends others the moment that an object is gone, however long its containers take to end.
     @Test func othersTakeTheirPlaceAtOnce() async throws {
-        try await RuntimeFixture.run { runtime in
-            try await runtime.importBusybox()
+        try await RuntimeFixture.withBusybox { runtime in
             let cluster = KubeletFixture.Cluster()
             let node = CoreV1.Node { $0.status.allocatable = ["pods": Resource.Quantity(Quantity(1))] }
             cluster.state.withLock { $0.nodes["node-1"] = node }
             try await KubeletFixture.run(runtime, cluster) { kubelet in
                 let old = kubelet.pod("old", "trap '' TERM; sleep 1000")
                 let new = kubelet.pod("new", "sleep 1000")
-                kubelet.pods.update(old)
-                _ = try await kubelet.wait(for: old) { $0.phase == "Running" }
+                try await kubelet.start(old)
                 kubelet.pods.remove(uid: old.metadata.uid)
                 kubelet.pods.update(new)
                 let status = try await kubelet.wait(for: new) { ["Running", "Failed"].contains($0.phase) }

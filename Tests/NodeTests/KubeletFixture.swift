@@ -127,6 +127,11 @@ struct KubeletFixture {
     var context: KubeletContext { self.tools.context }
     var configuration: Kubelet.Configuration { self.context.configuration }
 
+    /// Runs `body` with a kubelet whose runtime has the BusyBox image, and whose cluster is empty.
+    static func withBusybox(_ body: (KubeletFixture) async throws -> Void) async throws {
+        try await RuntimeFixture.withBusybox { try await Self.run($0, Cluster(), body) }
+    }
+
     /// Runs a kubelet's pods for as long as the body does; what runs then goes on running.
     static func run(
         _ runtime: some CRIFixture,
@@ -240,6 +245,12 @@ struct KubeletFixture {
         pod.metadata.deletionGracePeriodSeconds = 1
         self.pods.update(pod)
         try await self.waitUntilForgotten(pod)
+    }
+
+    /// Gives a pod to the kubelet, and waits until it is Running.
+    func start(_ pod: CoreV1.Pod) async throws {
+        self.pods.update(pod)
+        _ = try await self.wait(for: pod) { $0.phase == "Running" }
     }
 
     func waitUntilForgotten(_ pod: CoreV1.Pod) async throws {

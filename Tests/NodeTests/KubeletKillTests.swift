@@ -27,8 +27,7 @@ struct KubeletKillTests {
 
     @Test(arguments: LongTests.cases([130, 340, 30, 230, 450], few: 2))
     func thePodIsThereOnceWhereverTheKubeletWasKilled(_ milliseconds: Int) async throws {
-        try await RuntimeFixture.run { runtime in
-            try await runtime.importBusybox()
+        try await RuntimeFixture.withBusybox { runtime in
             let manifests = runtime.scratch + "/manifests"
             let delay = Duration.milliseconds(milliseconds)
             try Files.makeDirectories(manifests)
@@ -61,8 +60,7 @@ struct KubeletKillTests {
 
     /// The key is written first. So a kill leaves it alone, or beside the certificate that was to be renewed.
     @Test(arguments: [false, true]) func aKillBetweenKeyAndCertificateDoesNoHarm(isRenewal: Bool) async throws {
-        try await RuntimeFixture.run { runtime in
-            try await runtime.importBusybox()
+        try await RuntimeFixture.withBusybox { runtime in
             let manifests = runtime.scratch + "/manifests"
             let pki = runtime.scratch + "/kubelet/pki"
             for directory in [manifests, pki] { try Files.makeDirectories(directory) }

@@ -12,8 +12,7 @@ import Wire
 /// The kubelet's pods on the real runtime.
 @Suite(.isolatedRoot, .serialized) struct KubeletTests {
     @Test func aPodRunsIsAdoptedAndGoes() async throws {
-        try await RuntimeFixture.run { runtime in
-            try await runtime.importBusybox()
+        try await RuntimeFixture.withBusybox { runtime in
             let cluster = KubeletFixture.Cluster()
             var pod = CoreV1.Pod()
             var first = CoreV1.PodStatus()
@@ -63,26 +62,22 @@ import Wire
     }
 
     @Test func aCrashIsShownAndRestarted() async throws {
-        try await RuntimeFixture.run { runtime in
-            try await runtime.importBusybox()
-            try await KubeletFixture.run(runtime, KubeletFixture.Cluster()) { kubelet in
-                let pod = kubelet.pod("crash", "echo last words > /dev/termination-log; exit 3")
-                kubelet.pods.update(pod)
-                let status = try await kubelet.wait(for: pod) {
-                    $0.containerStatuses.first?.state.waiting?.reason == "CrashLoopBackOff"
-                }
-                let container = status.containerStatuses.first
-                #expect(container?.restartCount == 1)
-                #expect(container?.lastState.terminated?.exitCode == 3)
-                #expect(container?.lastState.terminated?.message == "last words\n")
-                try await kubelet.delete(pod)
+        try await KubeletFixture.withBusybox { kubelet in
+            let pod = kubelet.pod("crash", "echo last words > /dev/termination-log; exit 3")
+            kubelet.pods.update(pod)
+            let status = try await kubelet.wait(for: pod) {
+                $0.containerStatuses.first?.state.waiting?.reason == "CrashLoopBackOff"
             }
+            let container = status.containerStatuses.first
+            #expect(container?.restartCount == 1)
+            #expect(container?.lastState.terminated?.exitCode == 3)
+            #expect(container?.lastState.terminated?.message == "last words\n")
+            try await kubelet.delete(pod)
         }
     }
 
     @Test func volumesFollowTheirConfigMap() async throws {
-        try await RuntimeFixture.run { runtime in
-            try await runtime.importBusybox()
+        try await RuntimeFixture.withBusybox { runtime in
             let cluster = KubeletFixture.Cluster()
             try await KubeletFixture.run(runtime, cluster) { kubelet in
                 let pod = kubelet.pod("config", "while ! cat /c/go; do sleep 0.1; done; cat /m/x /sub; exit 0") {
@@ -130,27 +125,22 @@ import Wire
     }
 
     @Test func largeLogsAreSetAside() async throws {
-        try await RuntimeFixture.run { runtime in
-            try await runtime.importBusybox()
-            try await KubeletFixture.run(runtime, KubeletFixture.Cluster()) { kubelet in
-                let pod = kubelet.pod("talk", "while true; do echo some words that fill a log; sleep 0.01; done")
-                kubelet.pods.update(pod)
-                _ = try await kubelet.wait(for: pod) { $0.phase == "Running" }
-                let directory = PodPaths(kubelet.configuration, pod.metadata).logs + "/c"
-                try await eventually { (try? Files.read(directory + "/0.log"))?.count ?? 0 > 4096 }
-                await LogRotator(context: kubelet.context).rotateAll()
-                #expect(try Files.names(in: directory).count == 2)
-                // The container goes on in a new file.
-                try await eventually { (try? Files.read(directory + "/0.log"))?.isEmpty == false }
-                #expect(try await kubelet.log(pod).hasPrefix("some words"))
-                try await kubelet.delete(pod)
-            }
+        try await KubeletFixture.withBusybox { kubelet in
+            let pod = kubelet.pod("talk", "while true; do echo some words that fill a log; sleep 0.01; done")
+            try await kubelet.start(pod)
+            let directory = PodPaths(kubelet.configuration, pod.metadata).logs + "/c"
+            try await eventually { (try? Files.read(directory + "/0.log"))?.count ?? 0 > 4096 }
+            await LogRotator(context: kubelet.context).rotateAll()
+            #expect(try Files.names(in: directory).count == 2)
+            // The container goes on in a new file.
+            try await eventually { (try? Files.read(directory + "/0.log"))?.isEmpty == false }
+            #expect(try await kubelet.log(pod).hasPrefix("some words"))
+            try await kubelet.delete(pod)
         }
     }
 
     @Test func itsClassChoosesAPodsHandler() async throws {
-        try await RuntimeFixture.run { runtime in
-            try await runtime.importBusybox()
+        try await RuntimeFixture.withBusybox { runtime in
             let cluster = KubeletFixture.Cluster()
             try await KubeletFixture.run(runtime, cluster) { kubelet in
                 let pod = kubelet.pod("classy", "trap 'exit 0' TERM; sleep 600 & wait") {
@@ -172,32 +162,26 @@ import Wire
 
     /// A restore brings a pod back under its UID.
     @Test func aPodThatComesBackDuringItsRemovalRunsAgain() async throws {
-        try await RuntimeFixture.run { runtime in
-            try await runtime.importBusybox()
-            try await KubeletFixture.run(runtime, KubeletFixture.Cluster()) { kubelet in
-                let pod = kubelet.pod("returning", "trap 'exit 0' TERM; sleep 600 & wait")
-                kubelet.pods.update(pod)
-                _ = try await kubelet.wait(for: pod) { $0.phase == "Running" }
-                let former = try await kubelet.context.cri.listContainers().map(\.id)
-                kubelet.pods.remove(uid: pod.metadata.uid)
-                kubelet.pods.update(pod)
-                try await eventually {
-                    try await kubelet.context.cri.listContainers().contains {
-                        $0.state == .containerRunning && !former.contains($0.id)
-                    }
+        try await KubeletFixture.withBusybox { kubelet in
+            let pod = kubelet.pod("returning", "trap 'exit 0' TERM; sleep 600 & wait")
+            try await kubelet.start(pod)
+            let former = try await kubelet.context.cri.listContainers().map(\.id)
+            kubelet.pods.remove(uid: pod.metadata.uid)
+            kubelet.pods.update(pod)
+            try await eventually {
+                try await kubelet.context.cri.listContainers().contains {
+                    $0.state == .containerRunning && !former.contains($0.id)
                 }
             }
         }
     }
 
     @Test func aPodThatNobodyWantsIsRemoved() async throws {
-        try await RuntimeFixture.run { runtime in
-            try await runtime.importBusybox()
+        try await RuntimeFixture.withBusybox { runtime in
             let cluster = KubeletFixture.Cluster()
             try await KubeletFixture.run(runtime, cluster) { kubelet in
                 let pod = kubelet.pod("orphan", "trap 'exit 0' TERM; sleep 600 & wait")
-                kubelet.pods.update(pod)
-                _ = try await kubelet.wait(for: pod) { $0.phase == "Running" }
+                try await kubelet.start(pod)
             }
             let logs = runtime.scratch + "/logs"
             // One more pod has left its log alone. The rest is somebody else's.

@@ -8,8 +8,7 @@ import Wire
 /// What the runtime tells of the use of pods beside their stats.
 @Suite(.isolatedRoot, .serialized) struct MetricsTests {
     @Test func everyNumberIsAnnounced() async throws {
-        try await RuntimeFixture.run { runtime in
-            try await runtime.importBusybox()
+        try await RuntimeFixture.withBusybox { runtime in
             let pod = runtime.sandboxConfig("pod")
             let sandbox = try await runtime.runSandbox(pod)
             let script = "ping -c 2 $(ip route | awk '/default/ {print $3}') >/dev/null; sleep 1000"

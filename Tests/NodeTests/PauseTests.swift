@@ -202,8 +202,7 @@ import Wire
 
     /// More output than pipes hold, an end, and a command that ends in time, but is seen to only after its timeout.
     @Test func nothingIsLostWhileAShimIsPaused() async throws {
-        try await RuntimeFixture.run { runtime in
-            try await runtime.importBusybox()
+        try await RuntimeFixture.withBusybox { runtime in
             let pod = try Pod("pod", runtime)
             let ids = try await pod.run("until [ -e /v/go ]; do sleep 0.01; done; busybox seq 20000; exit 4")
             let script = "sleep 0.3; touch /v/begun; until [ -e /v/go ]; do sleep 0.01; done; touch /v/over; exit 3"

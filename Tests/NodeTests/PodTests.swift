@@ -8,8 +8,7 @@ import Wire
 
 @Suite(.isolatedRoot, .serialized) struct PodTests {
     @Test func aPodLivesAndLeavesNothing() async throws {
-        try await RuntimeFixture.run { runtime in
-            try await runtime.importBusybox()
+        try await RuntimeFixture.withBusybox { runtime in
             let pod = runtime.sandboxConfig("web")
             let sandbox = try await runtime.runSandbox(pod)
             let again = try await runtime.runSandbox(pod)

@@ -17,7 +17,7 @@ import Wire
 @Suite(.isolatedRoot, .serialized) struct ResourceTests {
     private static let hasTwoCPUs = CPUTopology.read().cpus.count >= 2
 
-    private static func limits(_ amounts: [String: String]) -> CoreV1.ResourceRequirements {
+    static func limits(_ amounts: [String: String]) -> CoreV1.ResourceRequirements {
         CoreV1.ResourceRequirements {
             $0.limits = amounts.mapValues { text in Resource.Quantity((try? Quantity(text)) ?? .zero) }
             $0.requests = $0.limits
@@ -25,8 +25,7 @@ import Wire
     }
 
     @Test(.enabled(if: hasTwoCPUs, "needs two CPUs")) func wholeCPUsAreGivenOut() async throws {
-        try await RuntimeFixture.run { runtime in
-            try await runtime.importBusybox()
+        try await RuntimeFixture.withBusybox { runtime in
             let topology = CPUTopology.read()
             let reserved = CPUSet([topology.cpus.ids.min() ?? 0])
             let cpus = try CPUManager(
@@ -45,13 +44,11 @@ import Wire
             try await KubeletFixture.run(runtime, cluster, resources: resources) { kubelet in
                 let show = "while true; do grep Cpus_allowed_list /proc/self/status; sleep 0.1; done"
                 let shared = kubelet.pod("shared", show)
-                kubelet.pods.update(shared)
-                _ = try await kubelet.wait(for: shared) { $0.phase == "Running" }
+                try await kubelet.start(shared)
                 let own = kubelet.pod("own", show) {
                     $0.spec.containers[0].resources = Self.limits(["cpu": "1", "memory": "64Mi"])
                 }
-                kubelet.pods.update(own)
-                _ = try await kubelet.wait(for: own) { $0.phase == "Running" }
+                try await kubelet.start(own)
                 let mine = cpus.cpus(for: "c", of: own.metadata.uid)
                 #expect(mine.count == 1 && mine.intersection(reserved).isEmpty)
                 func expect(_ pod: CoreV1.Pod, on cpus: CPUSet) async throws {
@@ -124,8 +121,7 @@ import Wire
     }
 
     @Test func aPodGetsItsDevice() async throws {
-        try await RuntimeFixture.run { runtime in
-            try await runtime.importBusybox()
+        try await RuntimeFixture.withBusybox { runtime in
             let directory = runtime.scratch + "/plugins"
             let devices = DeviceManager(directory: directory, logger: RuntimeFixture.logger)
             let resources = ResourceManager(
@@ -159,8 +155,7 @@ import Wire
                         }
                     }
                     let first = pod("first")
-                    kubelet.pods.update(first)
-                    _ = try await kubelet.wait(for: first) { $0.phase == "Running" }
+                    try await kubelet.start(first)
                     try await eventually { try await kubelet.log(first).hasSuffix("there\n") }
                     #expect(try await kubelet.log(first) == "w0\n3\nthere\n")
                     let second = pod("second")
@@ -170,8 +165,7 @@ import Wire
                     try await kubelet.delete(first)
                     #expect(devices.holders.isEmpty)
                     let third = pod("third")
-                    kubelet.pods.update(third)
-                    _ = try await kubelet.wait(for: third) { $0.phase == "Running" }
+                    try await kubelet.start(third)
                     try await kubelet.delete(third)
                     try await kubelet.delete(second)
                 }

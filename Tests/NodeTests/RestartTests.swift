@@ -40,8 +40,7 @@ import Wire
     }
 
     @Test func aContainerWhoseShimWasKilledHasEnded() async throws {
-        try await RuntimeFixture.run { runtime in
-            try await runtime.importBusybox()
+        try await RuntimeFixture.withBusybox { runtime in
             let pod = runtime.sandboxConfig("pod")
             let sandbox = try await runtime.runSandbox(pod)
             let config = runtime.containerConfig("main", "sleep 1000")

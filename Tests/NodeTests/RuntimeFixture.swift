@@ -20,7 +20,7 @@ struct RuntimeFixture: CRIFixture {
     var address: String { self.configuration.address }
     var cgroupParent: String { self.configuration.cgroupParent }
 
-    /// Makes the directories, imports the image, serves while the body runs, then removes every trace.
+    /// Makes the directories, serves while the body runs, then removes every trace.
     ///
     /// - Parameters:
     ///   - foreignShimPath: another shim than Martlet's.
@@ -38,6 +38,14 @@ struct RuntimeFixture: CRIFixture {
             throw error
         }
         try await fixture.cleanUp()
+    }
+
+    /// Runs `body` with a runtime that has the BusyBox image.
+    static func withBusybox(_ body: (RuntimeFixture) async throws -> Void) async throws {
+        try await Self.run { runtime in
+            try await runtime.importBusybox()
+            try await body(runtime)
+        }
     }
 
     /// Removes every trace; the service must not run.

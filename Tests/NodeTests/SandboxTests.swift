@@ -43,8 +43,7 @@ import Wire
             if let hostname { try? Files.write(Array((hostname + "\n").utf8), to: "/etc/hostname") }
             if let hosts { try? Files.write(Array((hosts + "\n").utf8), to: "/etc/hosts") }
         }
-        try await RuntimeFixture.run { runtime in
-            try await runtime.importBusybox()
+        try await RuntimeFixture.withBusybox { runtime in
             let pod = runtime.sandboxConfig("pod") {
                 $0.hostname = ""
                 $0.linux.securityContext.namespaceOptions.network = .node
@@ -67,8 +66,7 @@ import Wire
     }
 
     @Test func aSharedProcessNamespaceOutlivesItsFirstContainer() async throws {
-        try await RuntimeFixture.run { runtime in
-            try await runtime.importBusybox()
+        try await RuntimeFixture.withBusybox { runtime in
             let pod = runtime.sandboxConfig("pod") { $0.linux.securityContext.namespaceOptions.pid = .pod }
             let sandbox = try await runtime.runSandbox(pod)
             var ids: [String] = []
@@ -97,8 +95,7 @@ import Wire
     }
 
     @Test func aPodWhoseShimWasKilledIsNotReady() async throws {
-        try await RuntimeFixture.run { runtime in
-            try await runtime.importBusybox()
+        try await RuntimeFixture.withBusybox { runtime in
             let pod = runtime.sandboxConfig("pod")
             let sandbox = try await runtime.runSandbox(pod)
             let path = "\(runtime.configuration.state)/sandboxes/\(sandbox)/shim.pid"
@@ -124,8 +121,7 @@ import Wire
     }
 
     @Test func aStoppedPodKeepsNothingButItsRecords() async throws {
-        try await RuntimeFixture.run { runtime in
-            try await runtime.importBusybox()
+        try await RuntimeFixture.withBusybox { runtime in
             let pod = runtime.sandboxConfig("pod")
             let sandbox = try await runtime.runSandbox(pod)
             let config = runtime.containerConfig("c", "sleep 1000")
@@ -150,8 +146,7 @@ import Wire
     }
 
     @Test func listenersAreToldOfSandboxesToo() async throws {
-        try await RuntimeFixture.run { runtime in
-            try await runtime.importBusybox()
+        try await RuntimeFixture.withBusybox { runtime in
             let events = runtime.client.serverStream(CRI.RuntimeService.getContainerEvents, CRI.GetEventsRequest())
             let log = Log()
             let listening = Task {
@@ -181,8 +176,7 @@ import Wire
     }
 
     @Test func verboseStatusTellsWhatToolsLookFor() async throws {
-        try await RuntimeFixture.run { runtime in
-            try await runtime.importBusybox()
+        try await RuntimeFixture.withBusybox { runtime in
             let pod = runtime.sandboxConfig("pod")
             let sandbox = try await runtime.runSandbox(pod)
             let id = try await runtime.createContainer(sandbox, pod, runtime.containerConfig("c", "sleep 1000"))

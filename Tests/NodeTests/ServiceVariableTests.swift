@@ -8,8 +8,7 @@ import Wire
 
 @Suite(.isolatedRoot) struct ServiceVariableTests {
     @Test func aContainerWaitsUntilTheServicesAreKnown() async throws {
-        try await RuntimeFixture.run { runtime in
-            try await runtime.importBusybox()
+        try await RuntimeFixture.withBusybox { runtime in
             let cluster = KubeletFixture.Cluster()
             cluster.state.withLock { $0.services = nil }
             try await KubeletFixture.run(runtime, cluster) { kubelet in

@@ -71,8 +71,7 @@ import Wire
     }
 
     @Test func limitsHoldAsInOtherPods() async throws {
-        try await RuntimeFixture.run { runtime in
-            _ = try await runtime.importBusybox()
+        try await RuntimeFixture.withBusybox { runtime in
             var pod = runtime.sandboxConfig("pod")
             pod.linux.securityContext.namespaceOptions = Self.options(.container)
             let sandbox = try await runtime.runSandbox(pod)
@@ -88,8 +87,7 @@ import Wire
 
     /// As volumes of tokens are: what the host forbids on them may not be allowed again inside.
     @Test func volumesInMemoryAreMountedForReading() async throws {
-        try await RuntimeFixture.run { runtime in
-            _ = try await runtime.importBusybox()
+        try await RuntimeFixture.withBusybox { runtime in
             var pod = runtime.sandboxConfig("pod")
             pod.linux.securityContext.namespaceOptions = Self.options(.container)
             let sandbox = try await runtime.runSandbox(pod)
@@ -119,8 +117,7 @@ import Wire
 
     /// `/etc/localtime` is such a link.
     @Test func aLinkToAFileIsMounted() async throws {
-        try await RuntimeFixture.run { runtime in
-            _ = try await runtime.importBusybox()
+        try await RuntimeFixture.withBusybox { runtime in
             var pod = runtime.sandboxConfig("pod")
             pod.linux.securityContext.namespaceOptions = Self.options(.container)
             let sandbox = try await runtime.runSandbox(pod)

@@ -21,8 +21,7 @@ enum RuntimeUnderTest: CaseIterable, Sendable {
     func run(_ body: (any CRIFixture) async throws -> Void) async throws {
         switch self {
         case .martlet:
-            try await RuntimeFixture.run { runtime in
-                try await runtime.importBusybox()
+            try await RuntimeFixture.withBusybox { runtime in
                 try await body(runtime)
             }
         case .containerd:
