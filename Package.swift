@@ -606,7 +606,7 @@ let package = Package(
                 nio, nioEmbedded, logging,
             ]
         ),
-        tests("RPCTests", ["Core", "Wire", "RPCMessages", "Transport", "RPC", nio, nioPosix, logging]),
+        tests("RPCTests", ["Core", "Wire", "RPCMessages", "Transport", "RPC", "TestSupport", nio, nioPosix, logging]),
         tests("StorageTests", ["Core", "Raft", "MVCC", "Storage", "TestSupport"]),
         tests(
             "StoreTests",
@@ -630,7 +630,8 @@ let package = Package(
             "APIServerTests",
             [
                 "Core", "Documents", "Wire", "RPCMessages", "KubernetesAPI", "APIRules", "Streams", "Identity",
-                "Transport", "RPC", "Store", "KubernetesClient", "APIServer", "TestSupport", "TransportTestSupport", nio, crypto, x509, logging,
+                "Transport", "RPC", "Store", "KubernetesClient", "APIServer", "TestSupport", "TransportTestSupport",
+                nio, crypto, x509, logging,
             ],
             exclude: ["Parity/Transcripts", "WatchTranscripts"]
         ),
@@ -654,8 +655,8 @@ let package = Package(
             "KubeletTests",
             [
                 "Core", "Documents", "Wire", "RPCMessages", "KubernetesAPI", "Linux", "Identity", "Transport", "RPC",
-                "Store", "KubernetesClient", "APIServer", "Controllers", "Kubelet", "TestSupport", "TransportTestSupport", "CSystemd",
-                "Systemd", nio, logging,
+                "Store", "KubernetesClient", "APIServer", "Controllers", "Kubelet", "TestSupport", "CSystemd",
+                "Systemd", "TransportTestSupport", nio, logging,
             ],
             exclude: ["Transcripts"]
         ),

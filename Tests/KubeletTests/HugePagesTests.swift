@@ -18,15 +18,9 @@ struct HugePagesTests {
             machine.memoryBytes = 4 << 30
             machine.hugePagesBytes = MachineFacts.hugePages(below: scratch)
             #expect(machine.hugePagesBytes == ["2Mi": 1 << 30, "1Gi": 0])
-            let status = NodeStatusBuilder(
-                configuration: Kubelet.Configuration(nodeName: "n", nodeIPs: ["10.0.0.1"], runtimeSocketPath: "/s"),
-                machine: machine,
-                diskBytes: 0,
-                pressures: [],
-                runtimeProblem: nil,
-                runtimeVersion: "martlet://1",
-                images: [],
-                port: 10250
+            let status = NodeStatusBuilder.healthy(
+                .init(nodeName: "n", nodeIPs: ["10.0.0.1"], runtimeSocketPath: "/s"),
+                machine: machine
             ).status(previous: CoreV1.NodeStatus(), now: .init(nanosecondsSinceEpoch: 0))
             #expect(status.capacity["hugepages-2Mi"]?.string == "1Gi")
             #expect(status.capacity["hugepages-1Gi"]?.string == "0")

@@ -60,16 +60,7 @@ struct NodeStatusTests {
         var configuration = Kubelet.Configuration(nodeName: "n", nodeIPs: ["10.0.0.1"], runtimeSocketPath: "")
         configuration.hasCloudProvider = true
         configuration.areNodeIPsDetected = isDetected
-        let builder = NodeStatusBuilder(
-            configuration: configuration,
-            machine: MachineFacts(),
-            diskBytes: 0,
-            pressures: [],
-            runtimeProblem: nil,
-            runtimeVersion: "martlet://1",
-            images: [],
-            port: 10250
-        )
+        let builder = NodeStatusBuilder.healthy(configuration)
         let node = builder.node()
         let now = Instant(nanosecondsSinceEpoch: 0)
         let taints = node.spec.taints.map { "\($0.key)=\($0.value):\($0.effect)" }
@@ -84,5 +75,21 @@ struct NodeStatusTests {
             }
         ]
         #expect(builder.status(previous: status, now: now).addresses == status.addresses)
+    }
+}
+
+extension NodeStatusBuilder {
+    /// The builder of a node without pressure or images, whose runtime is ready.
+    static func healthy(_ configuration: Kubelet.Configuration, machine: MachineFacts = MachineFacts()) -> Self {
+        NodeStatusBuilder(
+            configuration: configuration,
+            machine: machine,
+            diskBytes: 0,
+            pressures: [],
+            runtimeProblem: nil,
+            runtimeVersion: "martlet://1",
+            images: [],
+            port: 10250
+        )
     }
 }

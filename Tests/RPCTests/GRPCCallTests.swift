@@ -1,18 +1,13 @@
 import NIOCore
 import RPC
 import RPCMessages
+import TestSupport
 import Testing
 import Transport
 import Wire
 
 /// Calls of all kinds, and the ways they fail.
 @Suite(.timeLimit(.minutes(1))) struct GRPCCallTests {
-    private static func forever() async {
-        let (stream, source) = AsyncStream.makeStream(of: Void.self)
-        for await _ in stream {}
-        source.finish()
-    }
-
     @Test func unary() async throws {
         let router = GRPCRouter()
         router.register(TestMethods.unary) { request, context in
@@ -142,7 +137,7 @@ import Wire
         let router = GRPCRouter()
         router.register(TestMethods.unary) { request, context in
             guard context.timeout != nil else { return TestMethods.response(request.key) }
-            await Self.forever()
+            try? await untilCancelled()
             end.yield(Task.isCancelled)
             return TestMethods.response(request.key)
         }
@@ -164,7 +159,7 @@ import Wire
     @Test(arguments: [true, false]) func aServerKeepsTheDeadlineByItself(handlerMindsIt: Bool) async throws {
         let router = GRPCRouter()
         router.register(TestMethods.unary) { request, _ in
-            await Self.forever()
+            try? await untilCancelled()
             if handlerMindsIt { try Task.checkCancellation() }
             return TestMethods.response(request.key)
         }
@@ -186,7 +181,7 @@ import Wire
         let router = GRPCRouter()
         router.registerServerStreaming(TestMethods.serverStream) { _, _, _ in
             start.yield()
-            await Self.forever()
+            try? await untilCancelled()
             end.yield(Task.isCancelled)
         }
         try await GRPCTestServer.run(router) { (http, _) async throws in

@@ -2,6 +2,7 @@ import NIOCore
 import NIOPosix
 import RPC
 import RPCMessages
+import TestSupport
 import Testing
 import Wire
 
@@ -21,12 +22,6 @@ import Wire
             try await body(client, path)
             await client.shutdown()
         }
-    }
-
-    private static func forever() async {
-        let (stream, source) = AsyncStream.makeStream(of: Void.self)
-        for await _ in stream {}
-        source.finish()
     }
 
     private static func echo(_ path: String) -> TTRPCServer {
@@ -71,7 +66,7 @@ import Wire
         func server(_ path: String) -> TTRPCServer {
             let server = TTRPCServer(path: path)
             server.register(TestMethods.unary) { request, _ in
-                if request.key.isEmpty { await Self.forever() }
+                if request.key.isEmpty { try? await untilCancelled() }
                 throw GRPCStatus(.notFound, "no such task")
             }
             return server
@@ -104,7 +99,7 @@ import Wire
         func server(_ path: String) -> TTRPCServer {
             let server = TTRPCServer(path: path)
             server.register(TestMethods.unary) { request, _ in
-                await Self.forever()
+                try? await untilCancelled()
                 return TestMethods.response(request.key)
             }
             return server

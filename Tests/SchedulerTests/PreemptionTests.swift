@@ -7,15 +7,6 @@ import Wire
 @testable import Scheduler
 
 struct PreemptionTests {
-    private func node(_ name: String) -> CoreV1.Node {
-        CoreV1.Node {
-            $0.metadata.name = name
-            for (resource, amount) in ["cpu": "4", "memory": "8Gi", "pods": "110"] {
-                $0.status.allocatable[resource] = Resource.Quantity { $0.string = amount }
-            }
-        }
-    }
-
     /// - Parameter started: seconds since some moment.
     private func pod(
         _ name: String,
@@ -41,7 +32,7 @@ struct PreemptionTests {
     private func cluster(_ placed: [String: [CoreV1.Pod]]) -> ClusterState {
         let cluster = ClusterState()
         for (name, pods) in placed {
-            cluster.set(self.node(name))
+            cluster.set(CoreV1.Node.empty(name))
             for pod in pods { cluster.place(ScheduledPod(pod), on: name, isAssumed: false) }
         }
         return cluster

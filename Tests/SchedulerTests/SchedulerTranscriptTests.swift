@@ -41,7 +41,7 @@ private struct SchedulerDriver: ~Copyable {
         let name: String = try command.word(0)
         switch command.name {
         case "wait": self.now = self.now + (try command.duration(0))
-        case "node": self.setNode(name, to: try command.patching(self.nodes[name] ?? Self.node(name)))
+        case "node": self.setNode(name, to: try command.patching(self.nodes[name] ?? CoreV1.Node.empty(name)))
         case "delete-node": self.setNode(name, to: nil)
         case "pod":
             let pod = self.pods[name] ?? Self.pod(name, cpu: command.options["cpu"] ?? "0")
@@ -177,20 +177,22 @@ private struct SchedulerDriver: ~Copyable {
         self.volumes[volume.metadata.name] = volume
     }
 
-    private static func node(_ name: String) -> CoreV1.Node {
-        CoreV1.Node {
-            $0.metadata.name = name
-            for (resource, amount) in ["cpu": "4", "memory": "8Gi", "pods": "110"] {
-                $0.status.allocatable[resource] = Resource.Quantity { $0.string = amount }
-            }
-        }
-    }
-
     private static func pod(_ name: String, cpu: String) -> CoreV1.Pod {
         let container = CoreV1.Container { $0.resources.requests["cpu"] = Resource.Quantity { $0.string = cpu } }
         return CoreV1.Pod {
             $0.metadata.name = name
             $0.spec.containers = [container]
+        }
+    }
+}
+
+extension CoreV1.Node {
+    static func empty(_ name: String) -> CoreV1.Node {
+        CoreV1.Node {
+            $0.metadata.name = name
+            for (resource, amount) in ["cpu": "4", "memory": "8Gi", "pods": "110"] {
+                $0.status.allocatable[resource] = Resource.Quantity { $0.string = amount }
+            }
         }
     }
 }

@@ -1,6 +1,7 @@
 import Glibc
 import HTTP2
 import NIOCore
+import TestSupport
 import Testing
 import Transport
 import TransportTestSupport
@@ -114,9 +115,7 @@ import TransportTestSupport
         limits.drainTimeout = .milliseconds(100)
         let server = try Self.server(.tcp(host: "127.0.0.1", port: 0), limits: limits) { _, response in
             try await response.sendHead(status: 200)
-            let (forever, source) = AsyncStream.makeStream(of: Void.self)
-            for await _ in forever {}
-            source.finish()
+            try? await untilCancelled()
         }
         let endpoint = try await server.bind()[0]
         let client = try TestServer.client(endpoint, version)
@@ -203,9 +202,7 @@ import TransportTestSupport
     /// Head and reset come in one read: the handler's task must be cancelled although it began after the reset.
     @Test func aRequestThatIsGivenUpAtOnceDoesNotHoldTheServer() async throws {
         try await TestServer.run { _, _ in
-            let (forever, source) = AsyncStream.makeStream(of: Void.self)
-            for await _ in forever {}
-            source.finish()
+            try? await untilCancelled()
         } _: { (endpoint) async throws in
             var session = try HTTP2Session(.client)
             let head = HTTP2Head(method: "GET", scheme: "http", authority: "x", path: "/", fields: [])

@@ -1,5 +1,6 @@
 import NIOCore
 import Synchronization
+import TestSupport
 import Testing
 import Transport
 
@@ -127,9 +128,7 @@ import Transport
         let (ended, end) = AsyncStream.makeStream(of: Bool.self)
         try await TestServer.run { _, response in
             try await response.sendHead(status: 200)
-            let (forever, source) = AsyncStream.makeStream(of: Void.self)
-            for await _ in forever {}
-            source.finish()
+            try? await untilCancelled()
             end.yield(Task.isCancelled)
         } _: { (endpoint) async throws in
             let client = try TestServer.client(endpoint, version)
@@ -178,9 +177,7 @@ import Transport
     @Test(arguments: versions)
     func aTimeoutEndsTheExchange(_ version: HTTPClientOptions.Version) async throws {
         try await TestServer.run { _, _ in
-            let (forever, source) = AsyncStream.makeStream(of: Void.self)
-            for await _ in forever {}
-            source.finish()
+            try? await untilCancelled()
         } _: { (endpoint) async throws in
             let client = try TestServer.client(endpoint, version)
             let error = await #expect(throws: TransportError.self) {

@@ -1,5 +1,6 @@
 import HTTP2
 import NIOCore
+import TestSupport
 import Testing
 import Transport
 import TransportTestSupport
@@ -10,9 +11,7 @@ import TransportTestSupport
 
     @Sendable private static func wait(_ request: HTTPServerRequest, _ response: HTTPResponseWriter) async throws {
         try await response.sendHead(status: 200)
-        let (forever, source) = AsyncStream.makeStream(of: Void.self)
-        for await _ in forever {}
-        source.finish()
+        try? await untilCancelled()
     }
 
     @Test func aPeerThatNoLongerAnswersIsGivenUp() async throws {

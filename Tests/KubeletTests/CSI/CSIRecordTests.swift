@@ -30,16 +30,7 @@ struct CSIRecordTests {
             #expect(names == ["kubernetes.io/csi/disks.example.com^v0", "kubernetes.io/csi/disks.example.com^v1"])
             let records = try CSIRecord.all(ofPod: root + "/pods/b").map(\.record)
             #expect(try records.filter { try !$0.otherUsers(below: root).isEmpty }.map(\.handle) == ["v1"])
-            var builder = NodeStatusBuilder(
-                configuration: Kubelet.Configuration(nodeName: "n", nodeIPs: [], runtimeSocketPath: ""),
-                machine: MachineFacts(),
-                diskBytes: 0,
-                pressures: [],
-                runtimeProblem: nil,
-                runtimeVersion: "martlet://1",
-                images: [],
-                port: 10250
-            )
+            var builder = NodeStatusBuilder.healthy(.init(nodeName: "n", nodeIPs: [], runtimeSocketPath: ""))
             builder.volumesInUse = VolumesInUse(below: root)
             let status = builder.status(previous: CoreV1.NodeStatus(), now: .init(nanosecondsSinceEpoch: 0))
             #expect(status.volumesInUse == names)

@@ -134,16 +134,7 @@ struct ShutdownPlanTests {
     }
 
     @Test func theNodeSaysThatItShutsDown() {
-        var builder = NodeStatusBuilder(
-            configuration: Kubelet.Configuration(nodeName: "n", nodeIPs: ["10.0.0.1"], runtimeSocketPath: "/s"),
-            machine: MachineFacts(),
-            diskBytes: 0,
-            pressures: [],
-            runtimeProblem: nil,
-            runtimeVersion: "martlet://1",
-            images: [],
-            port: 10250
-        )
+        var builder = NodeStatusBuilder.healthy(.init(nodeName: "n", nodeIPs: ["10.0.0.1"], runtimeSocketPath: "/s"))
         func ready() -> CoreV1.NodeCondition? {
             builder.status(previous: CoreV1.NodeStatus(), now: Instant(nanosecondsSinceEpoch: 0)).conditions
                 .first { $0.type == "Ready" }

@@ -1,7 +1,6 @@
 import RPC
 import RPCMessages
 import Store
-import Synchronization
 import Testing
 import Transport
 import Wire
@@ -137,12 +136,4 @@ func withAuthClient(
         throw error
     }
     await http.shutdown()
-}
-
-/// Time that goes on only when told to.
-final class SetClock: MonotonicClock {
-    private let time = Mutex(Duration.zero)
-
-    func now() -> Duration { self.time.withLock { $0 } }
-    func advance(by duration: Duration) { self.time.withLock { $0 += duration } }
 }

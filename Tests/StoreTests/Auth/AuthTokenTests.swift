@@ -49,7 +49,7 @@ import Wire
     }
 
     @Test func aTokenLastsAsLongAsItIsUsed() async throws {
-        let clock = SetClock()
+        let clock = ManualClock()
         try await withServedStore(auth: .quick, configure: { $0.clock = clock }) { port, _ in
             try await withAuthClient(port: port) { nobody in
                 try await nobody.setUp()
@@ -178,7 +178,8 @@ import Wire
                 let root = try await user.authenticated("root", "pw")
                 #expect(try await root.put("other").isEmpty, "a token comes first")
             }
-            try await withAuthClient(port: port, tls: try authority.clientTLS("stranger")) { (stranger) async throws -> Void in
+            try await withAuthClient(port: port, tls: try authority.clientTLS("stranger")) {
+                (stranger) async throws -> Void in
                 #expect(try await stranger.put("app/a") == Self.denied)
             }
         }

@@ -5,7 +5,7 @@ import Testing
 /// What the process of a member asks of it is nobody's request.
 @Suite struct OwnMemberTests {
     @Test func aMemberServesItsOwnProcessWithoutAUser() async throws {
-        let clock = SetClock()
+        let clock = ManualClock()
         try await withServedStore(auth: .quick, configure: { $0.clock = clock }) { port, member in
             try await withAuthClient(port: port) { nobody in
                 try await nobody.setUp()
