@@ -11,6 +11,8 @@ here=$(realpath "$(dirname "$0")") M=$(realpath "$M") D=$TMPDIR/run address=192.
 F="--data-dir $D/data --state-dir $D/state --kubeconfig $D/kubeconfig"
 export M D KUBECONFIG=$D/kubeconfig KUBECACHEDIR=$D/cache ETCDCTL_API=3 PYTHONPATH=$here PYTHONDONTWRITEBYTECODE=1
 mkdir $D $D.harness
+# shellcheck source=../Harness/namespaces.sh
+. "$here/../Harness/namespaces.sh"
 # shellcheck source=../ClusterTests/Functions/local-cluster.sh
 . "$here/../ClusterTests/Functions/local-cluster.sh"
 # shellcheck source=real-kubernetes.sh
@@ -30,10 +32,8 @@ timed() {
 
 fail() { tail $D/*.log >&2; echo "$*" >&2; exit 1; }
 must() { "$@" > $D/command.log 2>&1 || fail "failed: $*"; }
-until_true() {
-    local deadline=$((SECONDS + 600))
-    until "$@" > /dev/null 2>&1; do [ $SECONDS -lt $deadline ] || fail "never: $*"; sleep 0.05; done
-}
+timed_out() { fail "never: $*"; }
+PATIENCE=600 POLL_SECONDS=0.05
 # size USUAL SMALL: prints the second with QUICK=1.
 size() { if [ -z "${QUICK:-}" ]; then echo $1; else echo $2; fi; }
 

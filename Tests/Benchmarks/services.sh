@@ -15,12 +15,10 @@ until_true mctl get service kubernetes
 
 # measure CONTENDER COMMAND
 measure() {
-    ip netns add node; ip link add node$((++links)) type veth peer name eth0 netns node
-    ip link set node$links up; ip route replace 192.0.2.2 dev node$links
-    printf '%s\n' 'link set lo up' 'link set eth0 up' 'address add 192.0.2.2/24 dev eth0' \
-        'route add default via 192.0.2.1' | ip -n node -batch -
-    ip netns exec node python3 $here/services.py measure $count $D/proxy.log "$@"; local status=$?
-    ip link delete node$links; ip netns delete node
+    make_host node && add_cable self node$((++links)) node eth0 && add_address node eth0 192.0.2.2/24 192.0.2.1
+    ip route replace 192.0.2.2 dev node$links
+    on node python3 $here/services.py measure $count $D/proxy.log "$@"; local status=$?
+    ip link delete node$links; kill ${host[node]}
     return $status
 }
 

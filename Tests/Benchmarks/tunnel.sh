@@ -1,6 +1,6 @@
 #!/bin/bash
 # `make bench NAME=tunnel`: exec and logs of a worker behind NAT, beside those of one that the API server reaches directly.
-# shellcheck disable=SC2016,SC2154 # A pod expands the quoted words, and hosts.sh sets `host`.
+# shellcheck disable=SC2016,SC2154 # A pod expands the quoted words, and the trap sets `site`.
 # shellcheck source=common.sh
 . "$(dirname "$0")/common.sh"
 # shellcheck source=/dev/null
@@ -9,9 +9,9 @@ mctl() { on cloud $M mctl "$@"; }
 trap 'for site in home direct cloud; do martlet_on $site reset --force > /dev/null; done' EXIT
 cd $D || exit
 
-make_sites && make_host direct && ip link add up0 netns ${host[direct]} type veth peer name direct netns ${host[internet]}
-must on internet ip link set direct master world up
-must on direct sh -ec 'ip address add 203.0.113.4/24 dev up0; ip link set up0 up; ip route add default via 203.0.113.9'
+make_sites && make_host direct
+must plug_in internet world direct direct up0
+must add_address direct up0 203.0.113.4/24 203.0.113.9
 must martlet_on cloud init --kubeconfig $KUBECONFIG --node-external-ip 203.0.113.1
 read -r _ join < <(tail -n 1 $D/command.log)
 busybox_image busybox:1 > image.tar

@@ -7,12 +7,14 @@
 set -euo pipefail
 name=$1 own=$2 disk=$2/system/files
 shift 2
+# shellcheck source=../Harness/namespaces.sh
+. "${0%/*}/../Harness/namespaces.sh"
 cd /
 hostname "$name"
+ip link set lo up
 
-# A hierarchy that is only covered would still be in the mount table, where programs look for it.
 while [ $# -gt 0 ]; do
-    mount --mkdir --bind "$2" /run/hierarchy && umount --lazy "$1" && mount --move /run/hierarchy "$1" || exit
+    make_root_cgroup "$1" "$2" || exit
     shift 2
 done
 

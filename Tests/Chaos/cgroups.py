@@ -2,7 +2,7 @@
 import os
 import pathlib
 
-from system import require
+from system import until
 
 
 def hierarchies():
@@ -51,4 +51,4 @@ class Cgroup:
                 return False
             return True
 
-        require(try_to_remove, f"the cgroup {self.name} to become empty")
+        until(try_to_remove, f"the cgroup {self.name} to become empty", 60)

@@ -20,6 +20,7 @@ import crossings
 from generator import generate
 from script import Script, ScriptError
 from shrinker import shrink
+from system import KIT
 
 HERE = pathlib.Path(__file__).resolve().parent
 BUILD = HERE.parents[1] / ".build"
@@ -71,7 +72,8 @@ def play(script, evidence, options):
 
 def verdict_of(command, evidence, errors=subprocess.STDOUT):
     """Runs a command that calls `world.host` in new namespaces. Its output goes to the journal in `evidence`."""
-    namespaces = ["unshare", "--mount", "--net", "--pid", "--fork", "--mount-proc"]
+    # The world must not be killed with its parent, since only it can thaw its disks and remove its cgroups.
+    namespaces = [KIT, "boot_machine", "--kill-child=CONT"]
     with (evidence / "journal").open("w") as journal:
         # In a session of its own, the world outlives an interruption for long enough to remove itself.
         with subprocess.Popen(

@@ -6,7 +6,7 @@ import os
 import pathlib
 import struct
 
-from system import require, run
+from system import run, until
 
 # These are from linux/fs.h and linux/ext4.h.
 FIFREEZE, FITHAW, EXT4_IOC_SHUTDOWN, EXT4_GOING_FLAGS_NOLOGFLUSH = 0xC0045877, 0xC0045878, 0x8004587D, 2
@@ -69,7 +69,7 @@ class Disk:
         attached = sequence.read_text()
         run("umount", "--lazy", self.root)
         # Another mount of the same device would find the old page cache, with all that was not synced.
-        require(lambda: sequence.read_text() != attached, f"{self.device} to be released")
+        until(lambda: sequence.read_text() != attached, f"{self.device} to be released", 60)
         self.device = None
 
     def hang(self):

@@ -12,14 +12,13 @@ import network
 import registry
 from cgroups import Cgroup
 from disk import Disk
-from system import WORLD, HarnessError, processes, run, send, wait_for
+from system import KIT, WORLD, HarnessError, processes, run, send, wait_for
 from terminal import Terminal
 
 HERE = pathlib.Path(__file__).parent
 DATA = "/var/lib/martlet"
 VOLUMES = f"{DATA}/volumes"
 OWN_DISK_PATHS = {"store": f"{DATA}/store", "data": DATA}
-NAMESPACES = ["--mount", "--net", "--pid", "--uts", "--ipc", "--cgroup"]
 PATH = "/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin"
 HUNG_PROVIDER = {"kind": "CredentialProviderConfig", "providers": [{
     "name": "sleep", "args": ["1000"], "matchImages": ["hung.test"], "defaultCacheDuration": "1h",
@@ -156,8 +155,7 @@ class Machine:
         self.process_cgroup.make()
         roots = [word for pair in self.cgroup.directories.items() for word in pair]
         self.holder = subprocess.Popen(
-            [*self.cgroup.launcher(), "unshare", *NAMESPACES, "--fork", "--mount-proc", "--kill-child",
-             HERE / "boot.sh", self.name, self.directory, *roots],
+            [*self.cgroup.launcher(), KIT, "boot_machine", "--cgroup", HERE / "boot.sh", self.name, self.directory, *roots],
             stdin=subprocess.DEVNULL, stdout=subprocess.PIPE, env={"PATH": PATH}, start_new_session=True,
         )
         with self.holder.stdout as output:
@@ -191,8 +189,7 @@ class Machine:
     def mount_own_disk(self):
         self.file(self.own_disk_path).mkdir(parents=True, exist_ok=True)
         script = 'mkdir /run/disk && mount "$0" /run/disk && mount --bind /run/disk/files "$1" && umount /run/disk'
-        run("nsenter", "--target", self.pid, "--mount", "--pid", "sh", "-c", script,
-            self.own_disk.device, self.own_disk_path)
+        run(KIT, "enter_machine", self.pid, "sh", "-c", script, self.own_disk.device, self.own_disk_path)
         self.mount = Mount.MOUNTED
 
     def start_martlet(self, command="martlet up --detach"):
@@ -266,7 +263,7 @@ class Machine:
     def launcher(self, command):
         """The words that run a command in a root shell on the machine."""
         variables = [f"{name}={value}" for name, value in self.variables.items()]
-        entering = ["nsenter", "--target", str(self.pid), *NAMESPACES, "--wdns=/root"]
+        entering = [str(KIT), "enter_machine", str(self.pid), "--cgroup", "--wdns=/root"]
         return [*self.process_cgroup.launcher(), *entering, "env", *variables, "sh", "-c", command]
 
     def terminal(self, command):

@@ -13,7 +13,7 @@ from faults import need
 from machine import DATA, HERE
 from model import Violation
 from operations import attempt
-from system import WORLD, note, run, wait_for
+from system import KIT, WORLD, note, run, wait_for
 
 PODS = "/api/v1/namespaces/default/pods"
 CHARTS = "/apis/helm.cattle.io/v1/namespaces/kube-system/helmcharts"
@@ -132,7 +132,7 @@ def remap(cluster, machine):
     need(not machine.is_control_plane, f"{machine} is a control plane")
 
     def shell(script):
-        run("nsenter", "--target", machine.pid, "--net", "sh", "-ec", script)
+        run(KIT, "on", machine.pid, "sh", "-ec", script)
 
     def is_reached():
         return ask(cluster, "GET", f"/api/v1/nodes/{machine}/proxy/pods") or time.sleep(0.2)

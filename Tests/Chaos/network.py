@@ -1,5 +1,5 @@
 """The link that the machines share with the workload's clients, and its partitions."""
-from system import run
+from system import KIT, run
 
 GATEWAY = "192.0.2.1"
 VIRTUAL_IP = "192.0.2.2"
@@ -14,20 +14,16 @@ table bridge chaos {
 
 
 def make():
-    run("ip", "-batch", "-", text=f"""link set lo up
-        link add switch address 02:00:00:00:00:01 up type bridge
-        address add {GATEWAY}/24 dev switch\n""")
+    run("ip", "link", "set", "lo", "up")
+    run(KIT, "add_switch", "self", "switch", "address", "02:00:00:00:00:01")
+    run(KIT, "add_address", "self", "switch", f"{GATEWAY}/24")
     run("nft", "-f", "-", text=RULES)
 
 
 def plug(name, number, pid):
     """Connects the machine of a process, and returns once it has its address."""
-    run("ip", "link", "add", name, "master", "switch", "up", "type", "veth",
-        "peer", "name", "eth0", "address", f"02:00:00:00:01:{number:02}", "netns", pid)
-    run("nsenter", "--target", pid, "--net", "ip", "-batch", "-", text=f"""link set lo up
-        link set eth0 up
-        address add {address_of(number)}/24 dev eth0
-        route add default via {GATEWAY}\n""")
+    run(KIT, "plug_in", "self", "switch", name, pid, "eth0", "address", f"02:00:00:00:01:{number:02}")
+    run(KIT, "add_address", pid, "eth0", f"{address_of(number)}/24", GATEWAY)
 
 
 def unplug(name):

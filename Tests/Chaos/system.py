@@ -3,8 +3,16 @@ import contextlib
 import os
 import pathlib
 import subprocess
+import sys
 import time
 
+HARNESS = pathlib.Path(__file__).resolve().parents[1] / "Harness"
+sys.path.append(str(HARNESS))
+
+# The other modules import these from here, since this one puts them on the path.
+from waiting import until, wait_for
+
+KIT = HARNESS / "namespaces.sh"
 # All files of a sequence are in this directory, on a tmpfs that only its namespaces have.
 WORLD = pathlib.Path("/run/chaos")
 START = time.monotonic()
@@ -26,19 +34,6 @@ def run(*command, text=None):
     if result.returncode:
         raise HarnessError(f"{' '.join(words)}: {result.stdout}")
     return result.stdout
-
-
-def wait_for(condition, seconds):
-    """Returns the first true answer of `condition`, or its last one if the time is up."""
-    start = time.monotonic()
-    while not (answer := condition()) and (waited := time.monotonic() - start) < seconds:
-        time.sleep(min(0.5, 0.01 + waited / 5))
-    return answer
-
-
-def require(condition, what):
-    if not wait_for(condition, 60):
-        raise HarnessError(f"timed out waiting for {what}")
 
 
 def processes(file):

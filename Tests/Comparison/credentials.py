@@ -6,7 +6,8 @@ import json
 import threading
 
 from generator import Generator
-from side import NodeSubject, wait_for
+from side import NodeSubject
+from waiting import until
 
 HOST = "127.0.0.1:5000"
 # The spellings in one list mean the same. Kubernetes would try two of them in any order.
@@ -115,7 +116,7 @@ class Credentials(NodeSubject):
                 names = {seed: f"seed-{seed}" for seed in seeds[start:start + BATCH_SIZE]}
                 found |= {seed: {"Secrets": self.create(name, inputs[seed])} for seed, name in names.items()}
                 for seed, name in names.items():
-                    wait_for(lambda: self.has_failed(name), f"the pull of {name} to fail")
+                    until(lambda: self.has_failed(name), f"the pull of {name} to fail")
                     self.require("DELETE", f"{self.pods}/{name}?gracePeriodSeconds=0")
                     logins = list(dict.fromkeys(server.logins[name])) if name in server.logins else "no request"
                     found[seed]["logins"] = str(logins)

@@ -4,7 +4,8 @@ import collections
 import re
 import time
 
-from side import Subject, wait_for
+from side import Subject
+from waiting import until
 
 KINDS = {
     "/api/v1": "ConfigMap Endpoints Namespace Node PersistentVolume PersistentVolumeClaim Pod ReplicationController ResourceQuota "
@@ -91,14 +92,14 @@ class History(Subject):
             taints = [{"key": "special", "effect": effect} for effect in effects]
             node = {"metadata": {"name": name, "labels": labels}, "spec": {"taints": taints}, "status": {"conditions": [ready]}}
             self.require("POST", "/api/v1/nodes", node)
-        wait_for(lambda: "not-ready" not in self.request("GET", "/api/v1/nodes").text, "nodes without that taint")
+        until(lambda: "not-ready" not in self.request("GET", "/api/v1/nodes").text, "nodes without that taint")
 
     def add_namespaces(self, seeds):
         for seed in seeds:
             self.require("POST", path_of("Namespace"), {"metadata": {"name": f"seed-{seed}"}})
         for seed in seeds:
             for kind, name in [("ServiceAccount", "default"), ("ConfigMap", "kube-root-ca.crt")]:
-                wait_for(lambda: self.request("GET", path_of(kind, f"seed-{seed}", name)).status == 200, name)
+                until(lambda: self.request("GET", path_of(kind, f"seed-{seed}", name)).status == 200, name)
 
     def observe(self, titles):
         """Returns the answers of all seeds, and keeps their objects by seed and kind."""

@@ -15,7 +15,8 @@ import dns.reversename
 import dns.rrset
 
 from allowed import Noted
-from side import Subject, wait_for
+from side import Subject
+from waiting import until
 
 UPSTREAM_PORT, STUB_PORT, COREDNS_PORT, MARTLET_PORT = 5301, 5302, 5353, 10053
 # An AAAA record under the longest label that the seeds give to an endpoint.
@@ -291,7 +292,7 @@ class Names(Subject):
              "addressType": "IPv4", "endpoints": [{"addresses": ["10.1.0.1"]}]},
         ])
         self.start_server()
-        wait_for(lambda: self.knows("mirror.test.") and self.knows("last.last.svc.cluster.local."), "the name server")
+        until(lambda: self.knows("mirror.test.") and self.knows("last.last.svc.cluster.local."), "the name server")
 
     def answers_to(self, questions):
         found = {}

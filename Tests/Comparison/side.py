@@ -11,10 +11,10 @@ import re
 import socket
 import ssl
 import sys
-import time
 import typing
 
-from machine import PATIENCE_SECONDS, Machine, MachineError
+from machine import Machine, MachineError
+from waiting import PATIENCE_SECONDS, WaitError
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
 CLONE_NEWNET = 0x40000000
@@ -43,14 +43,6 @@ def prepare_environment(martlet):
     os.environ["PATH"] += ":/usr/sbin:/sbin"
 
 
-def wait_for(condition, subject):
-    deadline = time.monotonic() + PATIENCE_SECONDS
-    while not condition():
-        if time.monotonic() > deadline:
-            raise MachineError(f"timed out waiting for {subject}")
-        time.sleep(0.2)
-
-
 class Side:
     """The methods must run in the side's own thread, which is in the machine's network namespace: use `submit`."""
 
@@ -72,7 +64,7 @@ class Side:
             self.submit(self.enter).result()
             self.submit(self.start, programs).result()
             yield self
-        except MachineError:
+        except (MachineError, WaitError):
             print(*self.machine.init.run("tail $D/*.log; node_logs").lines, sep="\n", file=sys.stderr)
             raise
         finally:

@@ -7,7 +7,8 @@ import urllib.parse
 
 from channels import BINARY, PING, RESIZE, SPDY, STATUS, STDERR, STDIN, STDOUT, WebSocket
 from generator import Generator
-from side import NodeSubject, wait_for
+from side import NodeSubject
+from waiting import until
 
 V1, V2, V3, V4, V5 = [version + "channel.k8s.io" for version in ["", "v2.", "v3.", "v4.", "v5."]]
 V1_BASE64, V4_BASE64 = "base64.channel.k8s.io", "v4.base64.channel.k8s.io"
@@ -155,7 +156,7 @@ class Streams(NodeSubject):
         return {status["name"]: status["state"] for status in statuses}
 
     def await_state(self, pod, state, container="main"):
-        wait_for(lambda: state in self.states(pod).get(container, {}), f"{container} of {pod} to be {state}")
+        until(lambda: state in self.states(pod).get(container, {}), f"{container} of {pod} to be {state}")
 
     def start_pods(self):
         waiting = {"name": "waiting", "image": "martlet.local/missing:1", "imagePullPolicy": "Never"}
@@ -165,7 +166,7 @@ class Streams(NodeSubject):
         self.create_pod("completed", {"containers": [self.container("main", "true")], "restartPolicy": "Never"})
         self.await_state("shared", "terminated", container="finished")
         self.await_state("shared", "running", container="user")
-        wait_for(lambda: self.get(f"{self.pods}/completed")["status"]["phase"] == "Succeeded", "the pod to complete")
+        until(lambda: self.get(f"{self.pods}/completed")["status"]["phase"] == "Succeeded", "the pod to complete")
 
     def open(self, session):
         request = self.open_socket(), session["method"], f"{self.pods}/{session['pod']}/{session['path']}", session["offers"]

@@ -3,7 +3,8 @@ import json
 import time
 
 from generator import Generator
-from side import PATIENCE_SECONDS, NodeSubject, wait_for
+from side import NodeSubject
+from waiting import PATIENCE_SECONDS, until
 
 MEBIBYTE = 1 << 20
 # Each shape takes whole mebibytes and a multiple of 256 inodes, apart from a little that depends on the file system.
@@ -163,7 +164,7 @@ class Usage(NodeSubject):
         container = {"name": "a", "image": self.image, "command": ["sh", "-c", f"{LOG}; exec sleep 86400"],
                      "resources": {"limits": {"ephemeral-storage": "1M"}}}
         self.create_pod("witness", {"containers": [container]})
-        wait_for(lambda: self.get(f"{self.pods}/witness")["status"]["phase"] == "Failed", "an eviction")
+        until(lambda: self.get(f"{self.pods}/witness")["status"]["phase"] == "Failed", "an eviction")
 
     def answers(self, inputs):
         namespace = "/api/v1/namespaces/default"

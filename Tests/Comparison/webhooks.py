@@ -8,7 +8,8 @@ import ssl
 import threading
 
 from generator import habits_of
-from side import Subject, wait_for
+from side import Subject
+from waiting import until
 
 PORT = 18443
 # A seed's webhook has one or two of these habits.
@@ -120,7 +121,7 @@ class Webhooks(Subject):
         answer = self.create(habits)
         if "closes-after-keep-alive" in habits:
             # Either client may take that connection for its next call before it has seen the close.
-            wait_for(lambda: self.create([]) == "admitted", "a new connection")
+            until(lambda: self.create([]) == "admitted", "a new connection")
         return {" ".join(sorted(habits)): answer}
 
     def answers(self, inputs):
@@ -128,5 +129,5 @@ class Webhooks(Subject):
         self.register()
         with socket.create_server(("127.0.0.1", PORT)) as listener:
             threading.Thread(target=self.accept, args=[listener], daemon=True).start()
-            wait_for(lambda: self.create([]) == "admitted" and self.calls, "the webhook")
+            until(lambda: self.create([]) == "admitted" and self.calls, "the webhook")
             return {seed: self.answer(habits) for seed, habits in inputs.items()}

@@ -7,7 +7,7 @@ import subprocess
 import threading
 import time
 
-from machine import Machine, MachineError
+from machine import KIT, Machine, MachineError
 from report import Report
 
 # A target that takes longer is split between processes, so that the lanes end together.
@@ -72,7 +72,7 @@ class SwiftPart:
         launcher = ["setsid", "setpriv", "--pdeathsig", "KILL"]
         if os.getuid() == 0:
             # The shell stays, as the first process of the namespace, to wait for those that lose their parent.
-            launcher += ["unshare", "--mount", "--net", "--pid", "--fork", "--mount-proc", "--kill-child"]
+            launcher += [KIT, "boot_machine"]
             launcher += ["bash", "-c", 'ip link set lo up && MARTLET_TESTS_ARE_ISOLATED=1 "$@"; exit $?', "bash"]
         command = self.command(
             "--no-parallel", "--filter", f"^(?:{'|'.join(map(re.escape, self.prefixes))})",

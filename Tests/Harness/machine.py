@@ -10,12 +10,12 @@ import subprocess
 import time
 
 from transcript import Answer
+from waiting import PATIENCE_SECONDS
 
 HARNESS = pathlib.Path(__file__).resolve().parent
-# The time limits only end a test that fails, so they are far longer than a slow machine needs.
-PATIENCE_SECONDS = int(os.environ.get("PATIENCE", 120))
+KIT = HARNESS / "namespaces.sh"
+# This limit only ends a test that fails, so it is far longer than a slow machine needs.
 COMMAND_SECONDS = 1500
-NAMESPACES = ["--mount", "--net", "--pid", "--uts", "--ipc"]
 # On a busy machine kubectl may notice that its WebSocket was closed, and logs that.
 NOISE = re.compile(r"^E\d{4} .*websocket: close sent.*\n", re.MULTILINE)
 
@@ -89,13 +89,13 @@ class Machine:
         self.directory = pathlib.Path(f"/tmp/martlet-test-{secrets.token_hex(4)}")
         self.has_cluster = False
         pathlib.Path(f"{self.directory}.harness").mkdir()
-        self.init = Shell(["unshare", *NAMESPACES, "--fork", "--mount-proc", "--kill-child"], self.directory, {})
+        self.init = Shell([KIT, "boot_machine"], self.directory, {})
         self.init.require(f". '{HARNESS}/machine.sh' && prepare_machine")
         self.pid = int(subprocess.check_output(["pgrep", "--parent", str(self.init.process.pid)]))
 
     @contextlib.contextmanager
     def shell(self, variables):
-        shell = Shell(["nsenter", "--target", str(self.pid), *NAMESPACES], self.directory, variables)
+        shell = Shell([KIT, "enter_machine", str(self.pid)], self.directory, variables)
         try:
             yield shell
         finally:

@@ -6,14 +6,7 @@ prepare_machine() {
     # This also runs when the harness is killed, since the shell's input ends then.
     trap remove_machine EXIT
     trap exit PIPE
-    make_private_etc && mkdir "$D" && hostname machine && ip -batch - << 'END'
-link set lo up
-link add up0 type veth peer name up1
-link set up1 up
-address add 192.0.2.1/24 dev up0
-link set up0 up
-route add default via 192.0.2.2
-END
+    make_private_etc && mkdir "$D" && hostname machine && ip link set lo up && add_uplink
 }
 
 # Tests may change /etc, and must not see what a cluster of the host keeps there, as that of make up does.

@@ -1,14 +1,9 @@
 # shellcheck shell=bash
 # The functions with which checks state what they expect, on the host and inside a machine.
+# They also use `eventually` of Harness/wait.sh, whose default limit suits an emulated processor on a busy host.
+# shellcheck disable=SC2034 # That function reads it.
+POLL_SECONDS=2
 
-# The deadline is for an emulated processor on a busy host. `set -e` does not hold in a condition: join its parts by &&.
-eventually() {
-    local end=$((SECONDS + ${PATIENCE:-300}))
-    until "$@"; do
-        [ $SECONDS -lt $end ] || { echo "gave up on: $*"; return 1; }
-        sleep 2
-    done
-}
 not() { ! "$@"; }
 prints() {
     local output

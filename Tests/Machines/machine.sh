@@ -11,6 +11,8 @@
 # or tcg; by default KVM is used if it works. MEMORY is in MiB, EXTRA_DISK is an image for /dev/vdb, and KERNEL_FLAGS
 # are added to the command line. BOOT_SECONDS limits a boot.
 set -euo pipefail
+# shellcheck source=../Harness/wait.sh
+. "$(dirname "$0")/../Harness/wait.sh"
 build=$(realpath -m "$(dirname "$0")/../../.build/machines")
 base=$(realpath -m "${BASE_IMAGE:-$build/bookworm}") machines=$(realpath -m "${MACHINES:-$build/running}")
 # Each directory of machines has its own ports, below those that the kernel hands out.
@@ -53,21 +55,13 @@ remote() {
         root@127.0.0.1 "$@"
 }
 
-within() {
-    local end=$((SECONDS + $1))
-    until "${@:2}"; do
-        [ $SECONDS -lt $end ] || return 1
-        sleep 0.5
-    done
-}
-
 # Whether a boot other than the given one is complete.
 has_booted() {
     is_running || fail "$name has ended; see $directory/console"
     remote "[ \$(cat /proc/sys/kernel/random/boot_id) != '$1' ] &&
         { [ ! -d /run/systemd ] || systemctl is-system-running | grep -qE 'running|degraded'; }" < /dev/null 2>/dev/null
 }
-await_boot() { within "${BOOT_SECONDS:-600}" has_booted "${1:-}" || fail "$name does not boot; see $directory/console"; }
+await_boot() { PATIENCE=${BOOT_SECONDS:-600} eventually has_booted "${1:-}" || fail "$name does not boot; see $directory/console"; }
 
 launch() {
     local machine=(qemu-system-x86_64 -accel kvm -cpu max -smp 2) flags='console=ttyS0' forwards='' port
@@ -91,7 +85,7 @@ launch() {
 
 power_cut() {
     ! is_running || kill -KILL "$(cat "$directory/pid")"
-    within 30 has_ended || fail "$name does not end"
+    PATIENCE=30 eventually has_ended || fail "$name does not end"
 }
 
 start() {
@@ -102,7 +96,7 @@ start() {
     if [ -z "$accelerator" ]; then
         # Inside another virtual machine KVM may open, and then hang or crawl.
         accelerator=kvm
-        launch kvm 2>/dev/null && within 10 grep -q 'Run /init' "$directory/console" && return
+        launch kvm 2>/dev/null && PATIENCE=10 eventually grep -q 'Run /init' "$directory/console" > /dev/null && return
         echo "KVM does not work here, so the processor is emulated." >&2
         accelerator=tcg
         power_cut

@@ -8,7 +8,7 @@ here=$(dirname "$(realpath "$0")") program=$1
 build=$(realpath -m "$here/../../.build/machines")
 export BASE_IMAGE=$build/trixie MACHINES=$build/named
 # shellcheck source=/dev/null
-. "$here/report.sh" && . "$here/conditions.sh" && . "$here/scenario.sh"
+. "$here/../Harness/wait.sh" && . "$here/report.sh" && . "$here/conditions.sh" && . "$here/scenario.sh"
 
 martlet() { $owner martlet "$@"; }
 mctl() { $owner mctl "$@"; }

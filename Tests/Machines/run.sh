@@ -20,7 +20,7 @@ describe() { on one describe_machine; }
 behind_firewalls() { timeout 1500 "$here/machine.sh" ssh one bash firewalls.sh "$1"; }
 
 boots() {
-    machine start "$1" && machine copy "$1" "$here"/{conditions.sh,checks.sh,firewalls.sh,workload.yaml} "$MACHINES"/*.deb &&
+    machine start "$1" && machine copy "$1" "$here"/{../Harness/wait.sh,conditions.sh,checks.sh,firewalls.sh,workload.yaml} "$MACHINES"/*.deb &&
         on "$1" is_a_usual_debian
 }
 reboots_without_pods() { machine reboot one && on one notes_the_shutdown_time; }

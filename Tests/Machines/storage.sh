@@ -20,7 +20,7 @@ describe() { machine ssh one 'mctl get pods,pvc,volumeattachments -A -o wide; mc
 boots() {
     machine start one two || return
     for name in one two; do
-        machine copy $name "$program" "$here"/{conditions.sh,storage-checks.sh,database.yaml} "$files"/*.yaml || return
+        machine copy $name "$program" "$here"/{../Harness/wait.sh,conditions.sh,storage-checks.sh,database.yaml} "$files"/*.yaml || return
     done
 }
 joins() { on one initializes && machine ssh two "$(machine ssh one martlet token create --print-join-command)"; }

@@ -11,7 +11,7 @@ systems=(debian-12 debian-13 rpm busybox openrc arm64 256-mb docker docker-cgrou
 export MACHINES=${MACHINES:-$build/systems} BASE_IMAGE MEMORY KERNEL_FLAGS
 export EXTRA_DISK=$MACHINES/files.img
 # shellcheck source=/dev/null
-. "$here/report.sh" && . "$here/conditions.sh" && . "$here/scenario.sh"
+. "$here/../Harness/wait.sh" && . "$here/report.sh" && . "$here/conditions.sh" && . "$here/scenario.sh"
 
 # The owner of the cluster is root, or the ordinary user ada.
 mctl() { $owner "/files/mctl-$architecture" "$@"; }

@@ -16,11 +16,11 @@ ROOT = pathlib.Path(__file__).resolve().parents[2]
 sys.path[:0] = [str(ROOT / "Tests/Harness"), str(ROOT / "Tests/Comparison")]
 
 from differences import RightAnswers
-from machine import PATIENCE_SECONDS
 from node import Node, path_of
 from observation import Snapshot
 from scenario import STEPS, Scenario, batch_of, outage_of
-from side import parse_seeds, prepare_environment, wait_for
+from side import parse_seeds, prepare_environment
+from waiting import PATIENCE_SECONDS, until
 
 # This is longer than the kubelet's first back-off, than its period between two looks at a pod, and than a probe takes
 # to fail.
@@ -50,7 +50,7 @@ def play(node, scenarios, conclude):
     namespace, outage = scenarios[0].namespace, outage_of(scenarios[0].seed)
     node.create({"kind": "Namespace", "metadata": {"name": namespace}})
     root_ca = path_of("ConfigMap", namespace, "kube-root-ca.crt")
-    wait_for(lambda: node.request("GET", root_ca).status == 200, root_ca)
+    until(lambda: node.request("GET", root_ca).status == 200, root_ca)
     for scenario in scenarios:
         scenario.prepare(node)
     lives = {scenario: {} for scenario in scenarios}

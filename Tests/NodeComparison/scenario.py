@@ -11,7 +11,7 @@ import typing
 
 from node import path_of
 from pods import IMAGE, SECOND_IMAGE, PodGenerator, encoded
-from side import wait_for
+from waiting import until
 
 BATCH_SIZE = 25
 STEPS = ["start", "change", "fault", "recovery", "deletion", "release"]
@@ -115,7 +115,7 @@ class Scenario:
         if step == "start":
             if "PersistentVolumeClaim" in self.objects:
                 claim = self.path("PersistentVolumeClaim")
-                wait_for(lambda: node.get(claim)["status"]["phase"] == "Bound", claim)
+                until(lambda: node.get(claim)["status"]["phase"] == "Bound", claim)
             node.create(self.pod(), self.namespace)
         elif step == "change":
             CHANGES[self.change](node, self)

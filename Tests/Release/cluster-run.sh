@@ -2,16 +2,14 @@
 # `make check NAME=cluster-run`: runs `martlet cluster run` many times, eight at a time, and kills every tenth at a random
 # moment. Afterwards the machine's processes, mounts, links, rules, cgroups and files must be as before.
 # Usage: cluster-run.sh MARTLET [RUNS], as root.
-# shellcheck disable=SC2317 # xargs calls `one_run`.
+# shellcheck disable=SC2317 # xargs and `until_true` call the functions.
 set -uo pipefail
-export PATH=$PATH:/usr/sbin:/sbin
-[ $$ = 1 ] || exec unshare --mount --net --pid --fork --mount-proc --kill-child "$BASH" "$0" "$@"
+# shellcheck source=functions.sh
+. "$(dirname "$0")/functions.sh"
+become_machine "$@"
 M=$(realpath "$1") runs=${2:-200} D=$(mktemp -d) IMAGE=test.local/idle:1
 export M D IMAGE MARTLET_CLUSTERS_DIR=$D/clusters HOME=$D/home TMPDIR=$D/tmp KUBECACHEDIR=$D/cache
-# shellcheck source=../ClusterTests/Functions/images.sh
-. "$(dirname "$0")/../ClusterTests/Functions/images.sh"
 trap 'rm -rf $D $D.harness' EXIT
-ip link set lo up
 mkdir $D.harness $HOME $TMPDIR
 
 traces() {
@@ -22,6 +20,7 @@ traces() {
     find /sys/fs/cgroup -maxdepth 2 -name 'martlet-cluster-run-*'
     find $MARTLET_CLUSTERS_DIR $HOME $TMPDIR | sort
 }
+is_as_before() { traces | diff $D/before - > $D/left; }
 
 # one_run NUMBER: of those that are killed, half lose Martlet alone, and half its whole process group.
 one_run() {
@@ -41,13 +40,9 @@ export -f one_run
 
 busybox_image $IMAGE '{StopSignal: "SIGKILL"}' | $M cluster run -- $M image import - &> /dev/null || exit
 # The process that would have removed that cluster ends a moment after it.
-until ! pgrep martlet > /dev/null; do sleep 0.1; done
+until_true eval '! pgrep martlet' || exit
 traces > $D/before
 # shellcheck disable=SC2016 # The inner shell expands it.
 seq $runs | xargs -P 8 -n 1 bash -c 'one_run $0' || { echo FAIL; exit 1; }
-deadline=$((SECONDS + 60))
-until traces | diff $D/before - > $D/left; do
-    ((SECONDS < deadline)) || { cat $D/left; echo "FAIL: that was left behind"; exit 1; }
-    sleep 0.5
-done
+PATIENCE=60 until_true is_as_before || { cat $D/left; echo "FAIL: that was left behind"; exit 1; }
 echo "PASS: $runs runs in $SECONDS s"

@@ -6,8 +6,9 @@
 #       As root, runs that package's operator from outside and as a pod: on Martlet, and on a cluster of the programs in
 #       the directory KUBERNETES.
 set -euo pipefail
-export PATH=$PATH:/usr/sbin:/sbin
-root=$(realpath "$(dirname "$0")/../..") folder=$(realpath -m "$2")
+# shellcheck source=functions.sh
+. "$(dirname "$0")/functions.sh"
+root=$(realpath "$here/../..") folder=$(realpath -m "$2")
 example=$root/Sources/Examples/WebsiteOperator programs=$folder/websites/.build/release
 
 build() {
@@ -37,27 +38,19 @@ if [ "$1" = build ]; then
 elif [ $$ != 1 ]; then
     for name in martlet ${4:+kubernetes}; do
         echo "== $name"
-        SIDE=$name unshare --mount --net --pid --fork --mount-proc --kill-child "$BASH" "$0" "$@"
+        (SIDE=$name become_machine "$@")
     done
     exit
 fi
 
-M=$(realpath "$3") peers=${4:-} D=$(mktemp -d) address=192.0.2.1 image=martlet.local/hello:1
-export KUBECONFIG=$D/kubeconfig KUBECACHEDIR=$D/cache
+M=$(realpath "$3") peers=${4:-} address=192.0.2.1 image=martlet.local/hello:1
+make_cluster_directory
 # shellcheck source=../Benchmarks/real-kubernetes.sh
 . "$root/Tests/Benchmarks/real-kubernetes.sh"
-# shellcheck source=../ClusterTests/Functions/images.sh
-. "$root/Tests/ClusterTests/Functions/images.sh"
-until_true() {
-    local end=$((SECONDS + 300))
-    until "$@" > $D/tried.log 2>&1; do
-        ((SECONDS < end)) || { echo "failed: $*"; tail $D/*.log; kubectl describe pods; exit 1; }
-        sleep 1
-    done
-}
-trap 'exit 130' INT TERM
-printf '%s\n' 'link set lo up' 'link add eth0 up type bridge' "address add $address/24 dev eth0" \
-    'route add default via 192.0.2.2' | ip -batch -
+PATIENCE=300 POLL_SECONDS=1
+timed_out() { echo "failed: $*"; tail $D/*.log; kubectl describe pods; exit 1; }
+ip link set lo up
+add_uplink
 
 # pack NAME COMMAND: makes $D/image/image.tar of the files in $D/files.
 pack() { mkdir -p $D/image && image_archive $1 $D/files "{Cmd: (\"$2\" / \" \")}" > $D/image/image.tar; }
@@ -66,8 +59,6 @@ $D/files/bin/busybox --install $D/files/bin
 pack $image 'sleep 86400'
 
 if [ $SIDE = martlet ]; then
-    F="--data-dir $D/data --state-dir $D/state --kubeconfig $KUBECONFIG"
-    trap '$M reset --force $F >/dev/null; rm -rf $D' EXIT
     $M up --detach $F > $D/up.log
     import=("$M" image import --data-dir "$D/data" "$D/image/image.tar")
     until_true "${import[@]}"

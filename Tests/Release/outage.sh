@@ -4,11 +4,11 @@
 # must still run.
 # Usage: outage.sh MARTLET MINUTES
 set -uo pipefail
-export PATH=$PATH:/usr/sbin:/sbin
-[ $$ = 1 ] || exec unshare --mount --net --pid --fork --mount-proc --kill-child "$BASH" "$0" "$@"
-M=$(realpath "$1") minutes=$2
 # shellcheck source=functions.sh
 . "$(dirname "$0")/functions.sh"
+become_machine "$@"
+M=$(realpath "$1") minutes=$2
+make_cluster_directory
 # A container that has run for ten minutes is restarted without a back-off.
 SECONDS_BETWEEN_EXITS=610
 

@@ -2,9 +2,13 @@
 # A part of `make check NAME=swiftpm`: runs the sample and the dashboard with a build's programs, in namespaces of this
 # machine. It needs none of the tests' tools.
 # Usage: sample.sh MARTLET, as root.
-# shellcheck source=isolated-node.sh
-. "$(dirname "$0")/isolated-node.sh"
-web=$(dirname "$0")/../../Sources/Components/Dashboard/Web
+set -euo pipefail
+# shellcheck source=functions.sh
+. "$(dirname "$0")/functions.sh"
+become_machine "$@"
+M=$(realpath "$1") web=$here/../../Sources/Components/Dashboard/Web
+make_cluster_directory
+add_uplink
 
 # This fails unless all replicas answer.
 $M up --detach --sample $F

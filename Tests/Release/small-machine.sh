@@ -13,7 +13,8 @@
 #            that cluster, which keeps the workload, and MARTLET is the program's name there.
 # shellcheck disable=SC2317 # `must` and `until_true` call the functions that they are given.
 set -uo pipefail
-export PATH=$PATH:/usr/sbin:/sbin
+# shellcheck source=functions.sh
+. "$(dirname "$0")/functions.sh"
 [ $# = 2 ] || { echo "usage: small-machine.sh MARTLET CRD-DIRECTORY" >&2; exit 2; }
 hash helm kubectl || exit 2
 program=$1 crds=$2 given_kubeconfig=${KUBECONFIG:-}
@@ -36,11 +37,10 @@ make_cgroup() {
     fi
 }
 if [ -z "$ON_NODE" ] && [ $$ != 1 ]; then
-    make_cgroup && unshare --mount --net --pid --fork --mount-proc --kill-child "$BASH" "$0" "$@"
+    make_cgroup && (become_machine "$@")
     exit
 fi
-# shellcheck source=functions.sh
-. "$(dirname "$0")/functions.sh"
+make_cluster_directory
 
 # The node
 
@@ -51,14 +51,11 @@ start_in_cgroup() {
     # A page of a file counts for the cgroup that reads it first, so these copies must leave the page cache.
     for file in "$D"/bin/*; do must dd of=$file oflag=nocache conv=notrunc,fdatasync count=0; done
     must clang -shared -fPIC -DMEBIBYTES=$MEMORY -o $D/memory.so $here/small-machine.c
-    must ip link add eth0 up type bridge
-    must ip address add 192.0.2.1/24 dev eth0
-    must ip route add default via 192.0.2.2
+    must ip link set lo up
+    must add_uplink
     must mount -t tmpfs -o mode=755 none /run
-    # The cgroup becomes the root of its hierarchy, so that the pods' cgroups are made in it.
-    must mount --mkdir --bind $CGROUP /run/hierarchy
-    must umount --lazy $hierarchy
-    must mount --move /run/hierarchy $hierarchy
+    # The pods' cgroups are then made in this one.
+    must make_root_cgroup $hierarchy $CGROUP
     must martlet up --detach $F
 }
 use_real_machine() {
@@ -176,7 +173,7 @@ step() {
     local peak=$(tail -n +$first $D/samples | sort -n | tail -n 1)
     echo "$1: $((SECONDS - began)) s, with a peak of $peak MiB and $now MiB at the end"
     is_unharmed && ((!failed)) && return
-    tail -n 20 $D/step $D/tried
+    tail -n 20 $D/step $TRIES_LOG
     kubectl get nodes,pods --request-timeout 20s
     martlet logs --data-dir $data | tail -n 30
     echo "FAIL: $1"

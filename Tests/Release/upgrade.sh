@@ -4,11 +4,11 @@
 # node must serve an Ingress, keep one closed that asks for a password, and keep the settings of a file and of flags.
 # Usage: upgrade.sh FORMER MARTLET. Each program has its shim beside it.
 set -uo pipefail
-export PATH=$PATH:/usr/sbin:/sbin
-[ $$ = 1 ] || exec unshare --mount --net --pid --fork --mount-proc --kill-child "$BASH" "$0" "$@"
-former=$(realpath "$1") M=$(realpath "$2")
 # shellcheck source=functions.sh
 . "$(dirname "$0")/functions.sh"
+become_machine "$@"
+former=$(realpath "$1") M=$(realpath "$2")
+make_cluster_directory
 
 chosen_settings() { sed -nE 's/ +#.*//; /^ *(labels|maxPods|featureGates|extraSANs|nodePortRange|logPath):/p'; }
 # What users wrote into the objects, and which ReplicaSets, revisions, pods and containers exist.
@@ -30,8 +30,8 @@ everything_works() {
 }
 # ask_ingresses: a line with the host, the status, the node and the time, for each of both Ingresses on each node.
 ask_ingresses() {
-    for host in open guarded; do
-        curl -s -m 10 -H "Host: $host.example" -w "%{stderr}$host %{http_code} %{url} $EPOCHSECONDS\n" \
+    for site in open guarded; do
+        curl -s -m 10 -H "Host: $site.example" -w "%{stderr}$site %{http_code} %{url} $EPOCHSECONDS\n" \
             'http://172.30.0.[11-14]/etc/hostname' > /dev/null
     done 2>&1
 }

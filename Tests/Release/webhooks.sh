@@ -5,28 +5,24 @@
 #   OPERATOR      the program of operator.go, linked statically
 #   CERT_MANAGER  a directory with the static programs controller, webhook and cainjector, and their cert-manager.yaml
 set -uo pipefail
-export PATH=${MARTLET:?}:$PATH:/usr/sbin:/sbin
+export PATH=${MARTLET:?}:$PATH
 : "${OPERATOR:?}" "${CERT_MANAGER:?}"
-[ $$ = 1 ] || exec unshare --mount --net --pid --fork --mount-proc --kill-child "$BASH" "$0" "$@"
-M=$(realpath -e "$MARTLET/martlet") || exit
 # shellcheck source=functions.sh
 . "$(dirname "$0")/functions.sh"
-printf '%s\n' 'link add eth0 up type bridge' 'address add 192.0.2.1/24 dev eth0' 'route add default via 192.0.2.2' |
-    ip -batch -
+become_machine "$@"
+M=$(realpath -e "$MARTLET/martlet") || exit
+make_cluster_directory
+add_uplink
 
 # check DESCRIPTION COMMAND: tries the command for $PATIENCE seconds, and ends the script if it never succeeds.
 check() {
-    local description=$1 end=$((SECONDS + ${PATIENCE:-180})); shift
-    until "$@" > $D/tried 2>&1; do
-        ((SECONDS >= end)) || { sleep 1; continue; }
-        tail -n 20 $D/tried
-        kubectl get pods --all-namespaces
-        kubectl -n cert-manager logs --selector app.kubernetes.io/instance=cert-manager --prefix --tail 3
-        kubectl -n timers logs deployment/operator --tail 5
-        echo "FAIL: $description"
-        exit 1
-    done
-    echo "ok: $description"
+    if until_true "${@:2}" > /dev/null; then echo "ok: $1"; return; fi
+    tail -n 20 $TRIES_LOG
+    kubectl get pods --all-namespaces
+    kubectl -n cert-manager logs --selector app.kubernetes.io/instance=cert-manager --prefix --tail 3
+    kubectl -n timers logs deployment/operator --tail 5
+    echo "FAIL: $1"
+    exit 1
 }
 # has TEXT OBJECT JSONPATH
 has() {

@@ -15,9 +15,9 @@ HERE = pathlib.Path(__file__).resolve().parent
 ROOT = HERE.parents[1]
 sys.path[:0] = [str(ROOT / "Tests" / folder) for folder in ["Harness", "Comparison", "NodeComparison"]]
 
-from machine import PATIENCE_SECONDS
 from node import Node, path_of
-from side import prepare_environment, wait_for
+from side import prepare_environment
+from waiting import PATIENCE_SECONDS, until
 
 ANSWERS = HERE / "csi.txt"
 DRIVER = "failing.martlet.io"
@@ -86,7 +86,7 @@ def start(node):
     for name in VOLUMES:
         create_volume(node, name)
     claims = path_of("PersistentVolumeClaim", NAMESPACE)
-    wait_for(lambda: all(claim["status"]["phase"] == "Bound" for claim in node.get(claims)["items"]), "bound claims")
+    until(lambda: all(claim["status"]["phase"] == "Bound" for claim in node.get(claims)["items"]), "bound claims")
     for name in having("offline"):
         grow(node, name)
     for name in VOLUMES:

@@ -16,7 +16,8 @@ from selenium.webdriver.chrome.service import Service
 from selenium.webdriver.common.by import By
 from selenium.webdriver.common.keys import Keys
 
-from cluster import Dashboard, until
+from cluster import Dashboard
+from waiting import WaitError, until
 
 APPEARANCES = {"phone": (390, 780, "light"), "dark": (1360, 860, "dark"), "light": (1360, 860, "light")}
 # The dark appearance has the size of the light one, and changing the colours makes the browser compute all styles anew.
@@ -103,7 +104,7 @@ class BrowserTest(unittest.TestCase):
 
         try:
             return until(attempt, description)
-        except TimeoutError as error:
+        except (TimeoutError, WaitError) as error:
             save_screenshot(f"failed-{self._testMethodName}")
             raise AssertionError(f"{error}\n{self.driver.current_url} shows:\n{self.text()[-2000:]}") from None
 

@@ -8,23 +8,9 @@ import socket
 import subprocess
 import tempfile
 import threading
-import time
 
 MCTL = os.environ["MCTL"]
 API_SERVER = ("127.0.0.1", 6443)
-PATIENCE = float(os.environ.get("PATIENCE", 90))
-
-
-def until(condition, description):
-    """Returns the first true result of a function. The time limit only ends a test that fails, and is generous."""
-    deadline = time.monotonic() + PATIENCE
-    pause = 0.03
-    while not (result := condition()):
-        if time.monotonic() > deadline:
-            raise TimeoutError(f"waited in vain for {description}")
-        time.sleep(pause)
-        pause = min(1.5 * pause, 0.5)
-    return result
 
 
 def mctl(*arguments, stdin=None):

@@ -6,7 +6,8 @@ import tempfile
 from selenium.webdriver.common.keys import Keys
 
 from browser import BrowserTest
-from cluster import API_SERVER, Dashboard, Relay, config_map, create, field, is_running, mctl, set_data, until
+from cluster import API_SERVER, Dashboard, Relay, config_map, create, field, is_running, mctl, set_data
+from waiting import until
 
 SERVED = "https://{}:{}/dashboard/".format(*API_SERVER)
 

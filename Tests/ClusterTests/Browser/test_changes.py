@@ -6,7 +6,8 @@ import time
 from selenium.webdriver.common.keys import Keys
 
 from browser import SignedInTest
-from cluster import config_map, create, field, mctl, set_data, until
+from cluster import config_map, create, field, mctl, set_data
+from waiting import until
 
 
 class Actions(SignedInTest):

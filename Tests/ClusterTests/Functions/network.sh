@@ -1,25 +1,14 @@
 # shellcheck shell=bash
 # Servers, clients and neighbours for the tests of the network.
 
-# make_namespace VARIABLE: makes a network namespace, and sets the variable to a process in it.
-make_namespace() {
-    unshare -n sleep infinity > /dev/null 2>&1 &
-    printf -v $1 %s $!
-    disown
-    until_true test ! /proc/${!1}/ns/net -ef /proc/$$/ns/net
-}
-
 # make_outside: puts another host at the end of the link up0. It is the router, with 192.0.2.2 and 2001:db8::2.
 make_outside() {
-    make_namespace outsider && ip link set up1 netns $outsider && outside ip -batch - << 'END'
-link set up1 up
-address add 192.0.2.2/24 dev up1
-address add 2001:db8::2/64 dev up1 nodad
-END
+    make_host outside && ip link set up1 netns ${host[outside]} && add_address outside up1 192.0.2.2/24 &&
+        outside ip address add 2001:db8::2/64 dev up1 nodad
 }
 
 # outside COMMAND: runs a command on that host.
-outside() { nsenter -t $outsider -n "$@"; }
+outside() { on outside "$@"; }
 
 # add_ipv6: gives the machine the address 2001:db8::1 and a default route.
 add_ipv6() { ip address add 2001:db8::1/64 dev up0 nodad && ip route add default via 2001:db8::2; }

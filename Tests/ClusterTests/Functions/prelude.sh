@@ -16,6 +16,8 @@ use() {
 }
 
 use images
+# Its `until_true` is for functions; a transcript has the prompt `~`.
+. "$ROOT/Tests/Harness/namespaces.sh"
 
 # quietly COMMAND: prints the output of a command only if it fails.
 quietly() {
@@ -32,16 +34,6 @@ quietly() {
 at_terminal() {
     [ -p $D.harness/no-input ] || mkfifo $D.harness/no-input
     script -qec "$1" /dev/null <> $D.harness/no-input
-}
-
-# until_true COMMAND: repeats a command until it succeeds. It is for functions; a transcript has the prompt `~`.
-until_true() {
-    local deadline=$((SECONDS + PATIENCE)) tries=0
-    until "$@" > /dev/null 2>&1; do
-        [ $SECONDS -lt $deadline ] || { echo "timed out: $*"; return 1; }
-        # The pause grows from 0.1 to 0.5 seconds.
-        sleep 0.$((++tries < 8 ? tries / 2 + 1 : 5))
-    done
 }
 
 # await RESOURCE[/NAME] CONDITION [FLAG...]: watches until a jq expression is true. With a name, its input is that

@@ -3,10 +3,9 @@
 
 # make_gateway: makes 192.0.2.2 a machine of its own with a name server, which /etc/resolv.conf then names.
 make_gateway() {
-    unshare --net python3 $HERE/name-server.py &
-    until_true grep ':0035 ' /proc/$!/net/udp &&
-        ip link set up1 netns $! &&
-        nsenter -t $! -n sh -ec 'ip address add 192.0.2.2/24 dev up1; ip link set up1 up; ip link set lo up' &&
+    make_host gateway && ip link set up1 netns ${host[gateway]} && add_address gateway up1 192.0.2.2/24 || return
+    on gateway python3 $HERE/name-server.py &
+    until_true on gateway grep ':0035 ' /proc/net/udp &&
         echo 'nameserver 192.0.2.2' > /etc/resolv.conf
 }
 

@@ -21,12 +21,9 @@ all_rules() {
 
 # make_guest: makes what looks like a container of Docker's, which serves the current directory at 172.17.0.2.
 make_guest() {
-    make_namespace guest &&
-        ip link add docker0 up type bridge &&
-        ip address add 172.17.0.1/16 dev docker0 &&
-        ip link add guest0 up master docker0 type veth peer name eth0 netns $guest &&
-        nsenter -t $guest -n sh -ec 'ip address add 172.17.0.2/16 dev eth0; ip link set eth0 up
-            ip route add default via 172.17.0.1; busybox httpd -p 80'
+    make_host guest && add_switch self docker0 && add_address self docker0 172.17.0.1/16 &&
+        plug_in self docker0 guest0 guest eth0 && add_address guest eth0 172.17.0.2/16 172.17.0.1 &&
+        on guest busybox httpd -p 80
 }
 
 # knock PREFIX TARGET...: says for each target whether a curl after that prefix can connect to it within a second.

@@ -32,32 +32,20 @@ verdict() {
         field helmchart/$1 '.status.conditions[?(@.type=="Ready")].message' -n ${3:-kube-system}
 }
 
-# make_host NAME: makes a host without links. `${host[NAME]}` is then a process on it.
-make_host() {
-    declare -gA host
-    unshare -n -u sh -c "ip link set lo up && hostname $1 && exec sleep infinity" > /dev/null 2>&1 &
-    host[$1]=$!
-    disown
-    until_true on $1 grep -x $1 /proc/sys/kernel/hostname
-}
-
 # make_site NAME NETWORK NUMBER: puts a host at NETWORK.1NUMBER behind a router, whose public address is 203.0.113.NUMBER.
 # The router lets nothing in. The host `internet` must exist.
 make_site() {
     local router=$1-router
     make_host $1 && make_host $router &&
-        ip link add wan netns ${host[$router]} type veth peer name $1 netns ${host[internet]} &&
-        ip link add lan netns ${host[$router]} type veth peer name up0 netns ${host[$1]} &&
-        on internet ip link set $1 master world up &&
-        on $router sh -ec "ip address add 203.0.113.$3/24 dev wan; ip address add $2.1/24 dev lan
-            ip link set wan up; ip link set lan up; echo 1 > /proc/sys/net/ipv4/ip_forward
-            nft 'table ip nat { chain out { type nat hook postrouting priority 100; oifname wan masquerade; }; }'" &&
-        on $1 sh -ec "ip address add $2.1$3/24 dev up0; ip link set up0 up; ip route add default via $2.1"
+        plug_in internet world $1 $router wan && add_address $router wan 203.0.113.$3/24 &&
+        add_cable $router lan $1 up0 && add_address $router lan $2.1/24 && add_address $1 up0 $2.1$3/24 $2.1 &&
+        make_router $router &&
+        on $router nft 'table ip nat { chain out { type nat hook postrouting priority 100; oifname wan masquerade; }; }'
 }
 
 # make_sites: makes the host `cloud` behind 1:1 NAT, and `home` and `shed` behind routers whose networks have one range.
 make_sites() {
-    make_host internet && on internet sh -ec 'ip link add world type bridge; ip link set world up' &&
+    make_host internet && add_switch internet world &&
         make_site cloud 10.0.0 1 && make_site home 192.168.1 2 && make_site shed 192.168.1 3 &&
         on cloud-router nft 'table ip nat { chain in { type nat hook prerouting priority -100
             iifname wan dnat to 10.0.0.11; }; }'
@@ -72,13 +60,11 @@ start_lan() {
     local number name
     machines=()
     another_program $M old || return
-    ip link add lan type bridge && ip address add 198.51.100.1/24 dev lan && ip link set lan up || return
+    add_switch self lan && add_address self lan 198.51.100.1/24 || return
     for number in $(seq $(($1 + $2))); do
         name=m$number machines+=("$name")
-        make_host $name && ip link add $name type veth peer name up0 netns ${host[$name]} &&
-            ip link set $name master lan up &&
-            on $name sh -ec "ip address add 198.51.100.1$number/24 dev up0; ip link set up0 up
-                ip route add default via 198.51.100.1" &&
+        make_host $name && plug_in self lan $name $name up0 &&
+            add_address $name up0 198.51.100.1$number/24 198.51.100.1 &&
             mkdir $name && ln old $name/martlet && ln -s ${M%/*}/containerd-shim-martlet-v1 $name || return
         if [ $number = 1 ]; then
             quietly own m1 init --state-dir $D/m1-state --kubeconfig $D/m1.kubeconfig &&
