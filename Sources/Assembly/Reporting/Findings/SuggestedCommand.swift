@@ -4,7 +4,7 @@ internal import Settings
 /// A `martlet` command that a message or a finding suggests. Its words depend on the cluster that it is for: on a named
 /// one, `martlet stop` is `martlet stop --cluster dev`, and `martlet reset` is `martlet cluster delete dev`.
 ///
-/// A message has one as `"run \(command: .stop)"`. Arguments in capitals are for the user to fill in.
+/// A message has one as `"run \(command: .stop())"`. Arguments in capitals are for the user to fill in.
 package enum SuggestedCommand: Hashable, Sendable {
     case up(Start? = nil)
     case stop(Stop? = nil)
