@@ -206,6 +206,8 @@ struct CanaryPods: Sendable {
             try await NetworkProbe.onThread(in: nil) {
                 try Files.replace(path, with: bytes)
                 guard try Files.read(path) == bytes else { throw BootstrapError(.file, "\(path) has lost its content") }
+                // A deleted volume is kept for a while, and `martlet reset` would leave one that holds data.
+                try Files.remove(path)
             }
             return CheckResult("volume", "StorageClass \(className)", finding: nil)
         } catch {
