@@ -40,7 +40,9 @@ package struct VolumeList: Encodable {
         let console = Console()
         guard output != .json else { return console.line(try DiagnosticOutput.json(list)) }
         console.line(list.lines.joined(separator: "\n"))
-        for node in list.silentNodes { console.warning("\(node) does not answer, so its copies are not in this list.") }
+        for node in list.silentNodes {
+            console.warning("\(node) does not answer or must be upgraded, so its copies are not in this list.")
+        }
     }
 
     private init(_ report: VolumeReport, straySnapshots: [String]) {
