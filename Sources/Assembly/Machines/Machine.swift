@@ -1,5 +1,6 @@
 internal import Glibc
 package import Linux
+internal import Reporting
 internal import Supervision
 
 /// A machine made of namespaces, on which Martlet runs as on any other. One process holds them: when it ends, the
@@ -25,6 +26,17 @@ package struct Machine: Sendable {
         return (pid, handle)
     }
 
+    /// Throws a `BootstrapError` if the record is damaged. The machine then seems to be off, but may be running.
+    package func checkRecord() throws {
+        guard Files.kind(of: self.record) != nil else { return }
+        let text = String(decoding: try Files.read(self.record), as: UTF8.self)
+        let numbers = text.parts("\n").prefix(2).compactMap { UInt64($0) }
+        let isWhole = text.hasSuffix("\n") && text.parts("\n").count == (self.recordOutlivesBoot ? 3 : 2)
+        guard !isWhole || numbers.count < 2 else { return }
+        let remedy = "end its processes, as a reboot does, and then remove that file"
+        throw BootstrapError(.file, "\(self.record) is damaged, so it is not known whether its machine runs: \(remedy)")
+    }
+
     /// True while it has a holder, even if it is paused.
     package var isOn: Bool { self.holder != nil }
 
@@ -41,8 +53,10 @@ package struct Machine: Sendable {
 
     /// Kills all of its processes at once.
     /// - Returns: false if one has not ended within that time, as when it waits for a disk.
+    /// - Throws: the error of `checkRecord`.
     @discardableResult
     package func powerOff(waitingMilliseconds: Int32) throws -> Bool {
+        try self.checkRecord()
         guard let (pid, handle) = self.holder else { return true }
         // The first process ends only after all others. It is the holder, or else the child that dies with that.
         let children = ProcessTree.all.filter { $0.parent == pid }.compactMap { try? ProcessHandle(pid: $0.pid) }

@@ -145,6 +145,8 @@ package struct IsolatedCluster {
 
     /// Moves this process into the namespaces, and returns their first process.
     private func join(holding lock: Descriptor) throws -> ProcessHandle {
+        // New namespaces would take the place of any that run.
+        try self.files.machine.checkRecord()
         let cgroup = self.files.cgroup
         let scope = cgroup == nil ? try Self.enterScope() : nil
         let isRunning = self.files.machine.isOn

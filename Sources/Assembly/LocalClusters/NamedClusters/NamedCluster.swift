@@ -46,9 +46,10 @@ package struct NamedCluster {
 
     func record() throws -> NamedClusterRecord { try self.files.record() ?? NamedClusterRecord(name: self.name) }
 
-    /// True while its control plane runs, or the host of its local nodes.
+    /// True while one of its nodes runs, or the host of its local nodes.
     var isRunning: Bool {
-        self.files.machine.root.flatMap { ProcessLock.holder(path: ClusterLayout(below: $0).pidFile) } != nil
+        let layouts = self.files.machine.root.flatMap { try? Self.layouts(below: $0) } ?? []
+        return layouts.contains { ProcessLock.holder(path: $0.pidFile) != nil }
     }
 
     // MARK: Starting and stopping
@@ -168,6 +169,10 @@ package struct NamedCluster {
         }
         defer { withExtendedLifetime(lock) {} }
         try self.powerOff()
+        if let damage = self.files.layout.userKubeconfigs.damage {
+            let remedy = "`kubectl config delete-context \(self.context)` removes it"
+            Console(standardError: true).warning("\(damage), so the context may stay in a kubeconfig: \(remedy).")
+        }
         for file in UserKubeconfig.all(in: self.files.layout) { self.removeContext(from: file) }
         try self.home.discard(self.files.data)
     }
