@@ -24,9 +24,6 @@ package protocol CommandTarget: DiagnosticSubject {
     func checkHasLog(for query: LogQuery) throws
     /// Makes a backup, and prints what it contains.
     func backUp(_ backup: ManualBackup) async throws
-    /// Returns the steps that stop or remove the target.
-    /// - Parameter machine: those for the processes, rules and files of the machine itself.
-    func teardown(around machine: ClusterTeardown) -> any Teardown
 }
 
 extension ClusterOptions {
@@ -36,7 +33,10 @@ extension ClusterOptions {
 
 extension ClusterTeardown {
     /// These steps, with those for the local nodes that the last start has made.
-    package var includingLocalNodes: any Teardown { self.installed?.target.teardown(around: self) ?? self }
+    package var includingLocalNodes: any Teardown {
+        let cluster = self.installed.flatMap(LocalCluster.init(_:)) ?? LocalCluster(machinesOf: self.options)
+        return cluster.map { LocalTeardown(cluster: $0, host: self) } ?? self
+    }
 }
 
 extension SingleNode: CommandTarget {
@@ -47,7 +47,6 @@ extension SingleNode: CommandTarget {
     package func checkFitsWhatIsThere(changed settings: Set<SettingDescriptor>) {}
     package func checkHasLog(for query: LogQuery) {}
     package func backUp(_ backup: ManualBackup) async throws { try await backup.run(self.options) }
-    package func teardown(around machine: ClusterTeardown) -> any Teardown { machine }
 }
 
 extension LocalCluster: CommandTarget {
@@ -85,9 +84,5 @@ extension LocalCluster: CommandTarget {
         let command = ["backup", "save", "--all-nodes", "--data-dir", node.options.dataDirectory]
         let flags = (backup.volumes ? ["--volumes"] : []) + (backup.keyFile.map { ["--key-file=\($0)"] } ?? [])
         try await node.martlet(command + flags + ["--", backup.path], onlyNetwork: true).forEach(Console().emit)
-    }
-
-    package func teardown(around machine: ClusterTeardown) -> any Teardown {
-        LocalTeardown(cluster: self, host: machine)
     }
 }

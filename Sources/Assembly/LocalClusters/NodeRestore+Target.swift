@@ -12,7 +12,7 @@ extension NodeRestore {
         let directory = configuration.dataDirectory
         let isOfWorker = try BackupFile.isOfWorker(self.path, key: self.key)
         try await NodeOperation.run(isOfWorker ? .volumeRestore : .restore, in: directory) { operation in
-            if let cluster = (try? InstalledNode.options(in: directory)).flatMap(LocalCluster.init) {
+            if let cluster = (try? InstalledNode.options(in: directory)).flatMap(LocalCluster.init(_:)) {
                 let local = LocalRestore(cluster: cluster, request: self, operation: operation)
                 return try await isOfWorker ? local.restoreWorker(configuration) : local.restoreCluster(configuration)
             }

@@ -83,7 +83,8 @@ package struct NodeStatus: Codable, Sendable {
     var certificates: [CertificateValidity] = []
     /// True if the kubelet has requested its serving certificate, and has none so far. It does not listen until then.
     var awaitsServingCertificate = false
-    var lastBackup: FileRecord?
+    /// The newest backup that the node knows.
+    package var lastBackup: FileRecord?
     var backupIntervalSeconds: Int64?
     var lastCrash: FileRecord?
     /// The number of objects from each file of the manifests directory; nil if there are none.

@@ -29,7 +29,8 @@ package protocol Teardown {
 /// Removes what a cluster leaves on a machine. Every step does nothing where there is nothing, so that it can be run
 /// again after a failure.
 package struct ClusterTeardown: Teardown {
-    let options: ClusterOptions
+    /// The options that say where the cluster is.
+    package let options: ClusterOptions
     let plan: ResetPlan
     let console: Console
     let logger: Logger

@@ -6,6 +6,7 @@ internal import Lifecycle
 internal import Linux
 package import Logging
 internal import Machines
+internal import Node
 internal import NodeConfiguration
 internal import NodeState
 package import Reporting
@@ -17,6 +18,8 @@ extension LocalCluster: DiagnosticSubject {
     /// Returns the status of the first node that has an API, with the findings of all of them.
     package func collectStatus(logger: Logger) async -> NodeStatus {
         let reports = await self.nodes.mapAtOnce { node -> (status: NodeStatus?, findings: [Finding]) in
+            // A new command would run on a paused machine, and report each stopped process by itself.
+            guard !node.machine.isPaused else { return (nil, [node.finding("is paused")]) }
             do {
                 let status: NodeStatus = try await node.report(of: "status", within: probeTimeLimit * 5)
                 return (status, status.attention.map { $0.on(node.name) })
@@ -30,6 +33,10 @@ extension LocalCluster: DiagnosticSubject {
         let record = PublicationRecord.read(layout)
         var status = NodeStatus(merging: all, on: host, of: self.options)
         status.publishedPorts = record?.entries
+        if all.isEmpty {
+            let backups = await self.nodes.mapAtOnce { await $0.options.lastBackup() }
+            status.lastBackup = backups.compactMap(\.self).max { $0.time < $1.time }
+        }
         let start = [RemedyStep.martlet(.up(), in: self.options.dataDirectory)]
         let cause = "the host's process has ended, which also keeps the host's firewall rules"
         let ports = record?.findings ?? [Finding(.portUnpublished, "no port is published", cause: cause, steps: start)]
@@ -41,7 +48,15 @@ extension LocalCluster: DiagnosticSubject {
     /// The host has no store of its own, although it may have the record of one that it has handed to its first node.
     package func startBlockers(logger: Logger) async -> [Finding] {
         let blockers = StartBlockers(options: self.options, logger: logger)
-        return await self.preflight.findings(isRunning: false) + blockers.findingsWithoutStore
+        let ofNodes = self.nodes.compactMap { node -> Finding? in
+            do {
+                try ClusterLayout(node.options).settings.check()
+                return nil
+            } catch {
+                return Finding(startError: error, start: Remedies(self.options).start).on(node.name)
+            }
+        }
+        return await self.preflight.findings(isRunning: false) + blockers.findingsWithoutStore + ofNodes
     }
 
     /// Checks from the first control plane that runs, which reaches all nodes, and adds the status of all machines.
@@ -83,7 +98,10 @@ extension LocalNode {
 
     /// The finding for a machine that gave no report.
     fileprivate func silence(_ error: any Error) -> Finding {
-        let what = self.machine.isOn ? "gave no report: \(error)" : "is off"
-        return Finding(.machineOff, "\(self.name) \(what)", steps: [.run(.startNode(self.name))])
+        self.finding(self.machine.isOn ? "gave no report: \(error)" : "is off")
+    }
+
+    fileprivate func finding(_ state: String) -> Finding {
+        Finding(.machineOff, "\(self.name) \(state)", steps: [.run(.startNode(self.name))])
     }
 }

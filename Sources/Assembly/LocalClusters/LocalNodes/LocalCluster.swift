@@ -40,6 +40,15 @@ package struct LocalCluster: Sendable {
         self = cluster
     }
 
+    /// Finds the nodes by the records of their machines, so that they can be stopped although the settings are lost.
+    /// Returns nil if there are none. Only their names and directories are right.
+    init?(machinesOf place: ClusterOptions) {
+        let records = (try? Files.names(in: "\(place.stateDirectory)/nodes")) ?? []
+        var options = place
+        options.localNodes.count = records.compactMap(LocalNode.number(ofRecord:)).max()
+        self.init(options)
+    }
+
     /// Returns the cluster of which a node is a part; nil for a node that has a machine of its own.
     package static func containing(_ node: ClusterOptions) throws -> LocalCluster? {
         let placement = NodePlacement(node)
@@ -320,9 +329,9 @@ package struct LocalCluster: Sendable {
         guard node.machine.isOn, node.isSetUp else { return }
         // A paused node must be resumed before it can stop its pods.
         try await node.powerOn()
-        try await node.martlet([
-            "stop", asAtShutdown ? "--shutdown" : "--all", "--data-dir", node.options.dataDirectory,
-        ])
+        // A node that has lost its settings no longer knows its state directory.
+        let place = ["--data-dir", node.options.dataDirectory, "--state-dir", node.options.stateDirectory]
+        try await node.martlet(["stop", asAtShutdown ? "--shutdown" : "--all"] + place)
     }
 
     /// Powers all nodes off, and removes their bridge.

@@ -27,6 +27,12 @@ package struct LocalNode: Sendable {
     /// Returns the name of the node with a number.
     package static func name(_ number: Int) -> String { "node-\(number)" }
 
+    /// Returns the number of the node whose machine has a record of this name; nil for any other file.
+    static func number(ofRecord name: String) -> Int? {
+        let number = name.cut(at: ".").head.cut(at: "-").tail.flatMap { UInt8($0) }.map(Int.init) ?? 0
+        return number > 0 && name == Self.name(number) + ".pid" ? number : nil
+    }
+
     package var name: String { self.options.nodeName }
     /// The namespaces in which it runs.
     package var machine: Machine { Machine(record: self.pidFile, recordOutlivesBoot: false) }
