@@ -9,6 +9,8 @@ import subprocess
 import tempfile
 import threading
 
+from waiting import until
+
 MCTL = os.environ["MCTL"]
 API_SERVER = ("127.0.0.1", 6443)
 
