@@ -35,6 +35,15 @@ import Testing
         #expect(try FileStatus(path).permissions == 0o600)
     }
 
+    @Test func whatAKilledWriterLeftBesideAPlantedLinkIsRemoved() throws {
+        let directory = try self.scratch()
+        defer { try? Files.removeTree(directory) }
+        try #require(symlink("elsewhere", directory + "/a.new") == 0)
+        try Files.write([1], to: directory + "/a.1.new")
+        try Files.replace(directory + "/a", with: [2])
+        #expect(try Files.names(in: directory) == ["a", "a.new"])
+    }
+
     @Test func writersOfOneFileDoNotMixTheirBytes() async throws {
         let directory = try self.scratch()
         defer { try? Files.removeTree(directory) }

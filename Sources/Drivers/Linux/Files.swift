@@ -58,9 +58,10 @@ package enum Files {
         durable: Bool = true
     ) throws(SyscallError) {
         var temporary = path + ".new"
-        Self.removeAbandoned(temporary)
+        var takenNames = 0
         var file: Descriptor
         while true {
+            Self.removeAbandoned(temporary)
             let number = retried { open(temporary, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, mode) }
             if number >= 0 {
                 file = Descriptor(takingOwnership: number)
@@ -73,7 +74,9 @@ package enum Files {
                 try error.appeal(.init(.replace, path, flags: durable ? 1 : 0, mode: mode, bytes: bytes))
                 return
             }
-            temporary = "\(path).\(UInt32.random(in: 0 ... .max)).new"
+            // All writers try the same names in the same order, so that each finds what a killed one has left.
+            takenNames += 1
+            temporary = "\(path).\(takenNames).new"
         }
         defer { withExtendedLifetime(file) {} }
         do throws(SyscallError) {
