@@ -1,7 +1,7 @@
 """The steps that go on while later ones begin."""
 import threading
 
-from system import wait_for
+from waiting import wait_for
 
 
 class Background:

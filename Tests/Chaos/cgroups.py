@@ -2,7 +2,7 @@
 import os
 import pathlib
 
-from system import until
+from waiting import until
 
 
 def hierarchies():

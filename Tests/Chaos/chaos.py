@@ -16,6 +16,8 @@ import sys
 import textwrap
 import time
 
+sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "Harness"))
+
 import crossings
 from generator import generate
 from script import Script, ScriptError

@@ -11,7 +11,7 @@ from ledger import files_on
 from machine import VOLUMES
 from model import Violation
 from operations import IMPATIENT_SECONDS, attempt
-from system import wait_for
+from waiting import wait_for
 
 # This file makes a move last long enough to be interrupted.
 CARGO = random.Random(0).randbytes(12 << 20)

@@ -9,7 +9,8 @@ from backups import SCHEDULED, Backups, writes_in
 from ledger import Ledger
 from machine import Machine, Mount
 from model import Violation, some
-from system import WORLD, note, wait_for
+from system import WORLD, note
+from waiting import wait_for
 from workload import Workload
 
 # Martlet's commands give up by themselves after two minutes without progress.

@@ -6,7 +6,8 @@ import os
 import pathlib
 import struct
 
-from system import run, until
+from system import run
+from waiting import until
 
 # These are from linux/fs.h and linux/ext4.h.
 FIFREEZE, FITHAW, EXT4_IOC_SHUTDOWN, EXT4_GOING_FLAGS_NOLOGFLUSH = 0xC0045877, 0xC0045878, 0x8004587D, 2

@@ -9,7 +9,8 @@ import signal
 import objects
 from api import Unavailable
 from machine import DATA, Mount
-from system import note, processes, send, wait_for
+from system import note, processes, send
+from waiting import wait_for
 
 # Below these are the workload's own data, and files that an image has brought: Martlet cannot know what is right there.
 FOREIGN = ("volumes/", "kubelet/pods/", "images/layers/", "containers/", "logs/")

@@ -10,7 +10,8 @@ from api import Unavailable
 from faults import need
 from model import Violation
 from moving import PATIENCE_SECONDS, ask, need_health
-from system import WORLD, wait_for
+from system import WORLD
+from waiting import wait_for
 from watcher import Watcher
 
 # Together the large ones are twice the store's quota, so that it has to compact while the watchers are behind.

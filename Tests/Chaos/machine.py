@@ -12,8 +12,9 @@ import network
 import registry
 from cgroups import Cgroup
 from disk import Disk
-from system import KIT, WORLD, HarnessError, processes, run, send, wait_for
+from system import KIT, WORLD, HarnessError, processes, run, send
 from terminal import Terminal
+from waiting import wait_for
 
 HERE = pathlib.Path(__file__).parent
 DATA = "/var/lib/martlet"

@@ -13,7 +13,8 @@ from faults import need
 from machine import DATA, HERE
 from model import Violation
 from operations import attempt
-from system import KIT, WORLD, note, run, wait_for
+from system import KIT, WORLD, note, run
+from waiting import wait_for
 
 PODS = "/api/v1/namespaces/default/pods"
 CHARTS = "/apis/helm.cattle.io/v1/namespaces/kube-system/helmcharts"

@@ -5,7 +5,7 @@ from cluster import COMMAND_SECONDS, ETCD, printed_command, required
 from faults import need, need_awake
 from machine import Mount
 from model import Violation
-from system import wait_for
+from waiting import wait_for
 
 ROTATIONS = {
     "secrets": "secrets rotate", "ca": "certs rotate-ca", "store-ca": "certs rotate-store-ca",

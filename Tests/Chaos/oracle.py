@@ -10,7 +10,8 @@ from cluster import COMMAND_SECONDS, REMOTE_IS_DOWN
 from faults import need
 from model import Violation
 from remedies import Operator
-from system import note, wait_for
+from system import note
+from waiting import wait_for
 
 # The time within which a cluster must work or say why not. It begins anew with each remedy.
 PATIENCE_SECONDS = int(os.environ.get("PATIENCE", 90))

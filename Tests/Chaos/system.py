@@ -3,16 +3,9 @@ import contextlib
 import os
 import pathlib
 import subprocess
-import sys
 import time
 
-HARNESS = pathlib.Path(__file__).resolve().parents[1] / "Harness"
-sys.path.append(str(HARNESS))
-
-# The other modules import these from here, since this one puts them on the path.
-from waiting import until, wait_for
-
-KIT = HARNESS / "namespaces.sh"
+KIT = pathlib.Path(__file__).resolve().parents[1] / "Harness/namespaces.sh"
 # All files of a sequence are in this directory, on a tmpfs that only its namespaces have.
 WORLD = pathlib.Path("/run/chaos")
 START = time.monotonic()

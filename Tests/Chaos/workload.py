@@ -10,7 +10,8 @@ import objects
 from api import API, Unavailable, fetch
 from findings import Outage
 from model import Violation, Writes
-from system import processes, wait_for
+from system import processes
+from waiting import wait_for
 from watcher import Watcher
 
 WRITE_INTERVAL_SECONDS = 0.25

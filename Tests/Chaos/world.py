@@ -16,6 +16,8 @@ import signal
 import sys
 import time
 
+sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "Harness"))
+
 import disk
 from cgroups import Cgroup
 from player import play

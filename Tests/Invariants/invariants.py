@@ -15,7 +15,7 @@ import sys
 import time
 import traceback
 
-sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "Chaos"))
+sys.path += [str(pathlib.Path(__file__).resolve().parents[1] / folder) for folder in ["Chaos", "Harness"]]
 
 import world
 from chaos import BUILD, verdict_of

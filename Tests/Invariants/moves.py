@@ -20,7 +20,8 @@ from model import Violation
 from registry import IMAGE, SILENT_TAG, TWIN_TAGS, digest
 from registry import NAME as REGISTRY
 from stage import CANARY, SHOP_PORT, SITE, UPLOADED_KEYS, eventually
-from system import HarnessError, processes, wait_for
+from system import HarnessError, processes
+from waiting import wait_for
 
 MOVES = {}
 RESTARTS = ["reboot", "reboot_worker", "back_up_and_restore"]

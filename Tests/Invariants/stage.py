@@ -12,7 +12,8 @@ from clients import Client
 from machine import DATA, Machine
 from manifests import NAMESPACES, NODES, REQUESTS, claim, ingress, named, node, path, pod, service, serving
 from model import Violation
-from system import WORLD, run, wait_for
+from system import WORLD, run
+from waiting import wait_for
 
 PATIENCE_SECONDS = int(os.environ.get("PATIENCE", 90))
 CANARY = "canary-of-the-victim"
