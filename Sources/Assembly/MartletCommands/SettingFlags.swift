@@ -116,8 +116,8 @@ extension SettingForm {
     }
 }
 
-/// The flags that `up`, `init`, `join`, `restore`, `migrate` and `check` have in common.
-struct NodeFlags: ParsableArguments {
+/// The flags of a node that are not those of a single setting.
+private struct OtherNodeFlags: ParsableArguments {
     @Option(
         help: ArgumentHelp(
             "Configuration file; by default \(SettingsFile.defaultPath). See `martlet config explain`.",
@@ -125,7 +125,6 @@ struct NodeFlags: ParsableArguments {
         )
     )
     var config: String?
-    @OptionGroup var settings: SettingFlags<NodeSettings>
     @Flag(help: "Encrypt the pod network between nodes: --network-backend wireguard.") var networkEncryption = false
     @Option(help: ArgumentHelp("A flag of kube-apiserver, such as oidc-client-id=ID.", valueName: "name=value"))
     var kubeApiserverArg: [String] = []
@@ -138,20 +137,47 @@ struct NodeFlags: ParsableArguments {
     var kubeControllerManagerArg: [String] = []
     @Option(help: ArgumentHelp("A flag of the kubelet, such as max-pods=200.", valueName: "name=value"))
     var kubeletArg: [String] = []
+}
+
+/// The flags that `up`, `init`, `join`, `restore`, `migrate` and `check` have in common.
+///
+/// It shows the groups of the settings as its own. In a plain debug build, each level of nested groups makes the
+/// parser take four times as long, since it checks all declarations below each level again.
+struct NodeFlags: ParsableArguments, CustomReflectable {
+    private static let othersKey = FlagKey(stringValue: "others")
+
+    private var others = OtherNodeFlags()
+    private var settings = SettingFlags<NodeSettings>()
+
+    init() {}
+
+    init(from decoder: any Decoder) throws {
+        let container = try decoder.container(keyedBy: FlagKey.self)
+        self.others = try container.decode(OptionGroup<OtherNodeFlags>.self, forKey: Self.othersKey).wrappedValue
+        self.settings = try SettingFlags(from: decoder)
+    }
+
+    var customMirror: Mirror {
+        let others: Mirror.Child = (Self.othersKey.stringValue, OptionGroup<OtherNodeFlags>())
+        return Mirror(self, children: [others] + self.settings.customMirror.children)
+    }
+
+    /// The path that `--config` names.
+    var config: String? { self.others.config }
 
     /// The settings that the command line sets.
     var document: NodeDocument {
         var document = self.settings.document
         let passed: [(NodeSettings.Component, [String])] = [
-            (.apiServer, self.kubeApiserverArg), (.controllerManager, self.kubeControllerManagerArg),
-            (.kubelet, self.kubeletArg),
+            (.apiServer, self.others.kubeApiserverArg), (.controllerManager, self.others.kubeControllerManagerArg),
+            (.kubelet, self.others.kubeletArg),
         ]
         for (component, arguments) in passed {
             for argument in arguments {
                 document.add(argument, of: component, directory: CurrentProcess.directory ?? "/")
             }
         }
-        if self.networkEncryption { document.encryptNetwork() }
+        if self.others.networkEncryption { document.encryptNetwork() }
         return document
     }
 
