@@ -171,13 +171,7 @@ package struct Preflight {
             var problems = try await KernelRequirements.problems()
             if let problem = try self.dataDirectoryProblem() { problems.append(PreflightProblem(problem)) }
             if self.options.hasIPv6, let problem = IPv6Settings.problem { problems.append(PreflightProblem(problem)) }
-            if self.options.networking.backend == .wireguard, self.usesMachinesNetwork,
-                let problem = await PodRouter.wireGuardProblem(tunnel: self.options.tunnelName)
-            {
-                let program = Program("wg") == nil ? "wg" : nil
-                let reason = program.map { "\($0) is not installed" } ?? problem
-                problems.append(PreflightProblem("the pod network cannot be encrypted: \(reason)", installing: program))
-            }
+            if let problem = await self.wireGuardProblem() { problems.append(problem) }
             return problems
         case .ports:
             let own = self.usesMachinesNetwork ? try await self.portProblems() : []
@@ -197,6 +191,15 @@ package struct Preflight {
             return try (self.options.rangeProblems(isJoining: self.isJoining) + pool).map { PreflightProblem($0) }
         case .nameResolution, .virtualIP, .clock, .versionSkew: return []
         }
+    }
+
+    private func wireGuardProblem() async -> PreflightProblem? {
+        guard self.options.networking.backend == .wireguard, self.usesMachinesNetwork else { return nil }
+        let what = "the pod network cannot be encrypted"
+        guard Program("wg") != nil else { return PreflightProblem("\(what): wg is not installed", installing: "wg") }
+        guard await !PodRouter.supportsWireGuard(tunnel: self.options.tunnelName) else { return nil }
+        let cause = "the kernel has no WireGuard: Linux 5.6 or later with CONFIG_WIREGUARD is needed"
+        return PreflightProblem("\(what): \(cause)")
     }
 
     /// Checks the ports, and retries briefly, because those of a cluster that was just killed may still be open.

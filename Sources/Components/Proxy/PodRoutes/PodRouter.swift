@@ -152,13 +152,11 @@ package struct PodRouter: Sendable {
         }
     }
 
-    /// The reason why this machine cannot have a WireGuard device of that name; nil if it can.
-    package static func wireGuardProblem(tunnel: String) async -> String? {
-        guard Program("wg") != nil else { return MissingProgram("wg").description }
-        guard if_nametoindex(tunnel) == 0 else { return nil }
+    /// Returns true if the kernel has a WireGuard device of that name, or can make one.
+    package static func supportsWireGuard(tunnel: String) async -> Bool {
+        guard if_nametoindex(tunnel) == 0 else { return true }
         let probe = ["link add \(tunnel) type wireguard", "link delete \(tunnel)"]
-        let works = (try? await Self.batch("ip", probe)) != nil
-        return works ? nil : "the kernel has no WireGuard: Linux 5.6 or later with CONFIG_WIREGUARD is needed"
+        return (try? await Self.batch("ip", probe)) != nil
     }
 
     /// Removes the routes into `podRanges` and the tunnel device; does nothing where there are none.
