@@ -19,6 +19,7 @@ package struct VolumeReport: Sendable {
 
     /// The options of the control plane that has asked.
     package let options: ClusterOptions
+    let placement: NodePlacement
     package let inventory: VolumeInventory
     /// The PersistentVolumes, by their volumes' IDs.
     package let volumes: [String: CoreV1.PersistentVolume]
@@ -38,6 +39,7 @@ package struct VolumeReport: Sendable {
             pods += try await client.list(CoreV1.Pod.self, namespace: namespace).items
         }
         self.options = options
+        self.placement = NodePlacement(options)
         self.volumes = Dictionary(listed.compactMap { volume in LocalHandle(volume).map { ($0.id, volume) } }) { $1 }
         self.pods = pods
         self.now = SystemWallClock().now().secondsSinceEpoch
@@ -108,15 +110,12 @@ package struct VolumeReport: Sendable {
     /// Returns the command that gives a copy's data to its claim.
     package func recovery(of placed: PlacedCopy) -> RemedyStep {
         let claim = self.claim(of: placed).nonEmpty ?? "NAMESPACE/NAME"
-        return .martlet(
-            .recoverVolume(claim: claim, copy: placed.name),
-            in: NodePlacement(self.options).commandDirectory
-        )
+        return .martlet(.recoverVolume(claim: claim, copy: placed.name), in: self.placement.commandDirectory)
     }
 
     /// Returns the command that erases a copy.
     func erasure(of placed: PlacedCopy) -> RemedyStep {
-        .martlet(.eraseVolume(copy: placed.name), in: NodePlacement(self.options).commandDirectory)
+        .martlet(.eraseVolume(copy: placed.name), in: self.placement.commandDirectory)
     }
 
     /// Returns a copy's name with its state and generation.
