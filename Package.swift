@@ -456,7 +456,8 @@ let package = Package(
             "Hosting",
             [
                 "Core", "Settings", "Linux", "StateFiles", "Systemd", "Archives", "Runtime", "Reporting", "Supervision",
-                "NodeState", "NodeConfiguration", "Node", "Lifecycle", "Upgrade", "Machines", "LocalClusters", logging,
+                "NodeState", "NodeConfiguration", "Node", "Lifecycle", "Upgrade", "Diagnostics", "Machines",
+                "LocalClusters", logging,
             ]
         ),
         library(

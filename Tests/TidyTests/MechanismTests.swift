@@ -27,6 +27,12 @@ struct MechanismTests {
         #expect(libraries == ["MartletCommands", "Benchmarks", "CommandLineTool"])
     }
 
+    @Test func commandsStopLocalNodesWithTheirHost() {
+        let commands = SourceTree.sources.filter { ["MartletCommands", "Hosting"].contains($0.target) }
+        let found = Self.places(in: commands) { $0.contains("ClusterTeardown(") }
+        #expect(found == [], "use `ClusterOptions.teardown`")
+    }
+
     @Test func aTimeoutIsCalledATimeout() {
         let retired = SourceTree.sources.filter { $0.lines.contains { $0.contains("atience") } }
         #expect(retired.map(\.path) == [])

@@ -1,4 +1,4 @@
-internal import Lifecycle
+package import Lifecycle
 package import Logging
 internal import Node
 package import NodeConfiguration
@@ -12,10 +12,12 @@ package protocol DiagnosticSubject: Sendable {
     var options: ClusterOptions { get }
     /// True if any of its nodes runs.
     var isRunning: Bool { get }
+    /// The checks of the machine before a start.
+    var preflight: Preflight { get }
 
     /// Returns its status, without the operations that are under way.
     func collectStatus(logger: Logger) async -> NodeStatus
-    /// Returns what would keep it from starting.
+    /// Returns what in its own files would keep it from starting.
     func startBlockers(logger: Logger) async -> [Finding]
     /// Tries the running cluster.
     func checks(logger: Logger) async -> [CheckResult]
@@ -52,14 +54,14 @@ package struct SingleNode: DiagnosticSubject {
     package init(options: ClusterOptions) { self.options = options }
 
     package var isRunning: Bool { ProcessLock.holder(path: ClusterLayout(self.options).pidFile) != nil }
+    package var preflight: Preflight { Preflight(options: self.options) }
 
     package func collectStatus(logger: Logger) async -> NodeStatus {
         await StatusCollector(self.options, logger: logger).collect()
     }
 
     package func startBlockers(logger: Logger) async -> [Finding] {
-        await Preflight(options: self.options).findings(isRunning: false)
-            + StartBlockers(options: self.options, logger: logger).findings(isRunning: false)
+        await StartBlockers(options: self.options, logger: logger).findings(isRunning: false)
     }
 
     package func checks(logger: Logger) async -> [CheckResult] {

@@ -1,10 +1,11 @@
 package import Diagnostics
 package import Lifecycle
 internal import Linux
-internal import Node
+package import Logging
+package import Node
 package import NodeConfiguration
 internal import NodeState
-internal import Reporting
+package import Reporting
 package import Settings
 internal import Supervision
 
@@ -13,8 +14,6 @@ internal import Supervision
 package protocol CommandTarget: DiagnosticSubject {
     /// The options of each node.
     var nodeOptions: [ClusterOptions] { get }
-    /// The checks before a start.
-    var preflight: Preflight { get }
     /// The address at which other machines reach the API; nil if there is none.
     var apiEndpoint: ControlPlaneEndpoint? { get }
 
@@ -29,19 +28,23 @@ package protocol CommandTarget: DiagnosticSubject {
 extension ClusterOptions {
     /// The nodes that these options describe.
     package var target: any CommandTarget { LocalCluster(self) ?? SingleNode(options: self) }
-}
 
-extension ClusterTeardown {
-    /// These steps, with those for the local nodes that the last start has made.
-    package var includingLocalNodes: any Teardown {
-        let cluster = self.installed.flatMap(LocalCluster.init(_:)) ?? LocalCluster(machinesOf: self.options)
-        return cluster.map { LocalTeardown(cluster: $0, host: self) } ?? self
+    /// Prepares to stop or remove what a plan has found: a node, or the local nodes of the last start with their host.
+    /// - Parameter operation: the stop or reset whose steps these are; nil if they are a part of something else.
+    package func teardown(
+        _ plan: ResetPlan,
+        as operation: NodeOperation? = nil,
+        console: Console,
+        logger: Logger
+    ) -> any Teardown {
+        let own = ClusterTeardown(options: self, plan: plan, as: operation, console: console, logger: logger)
+        let cluster = own.installed.flatMap(LocalCluster.init(_:)) ?? LocalCluster(machinesOf: self)
+        return cluster.map { LocalTeardown(cluster: $0, host: own) } ?? own
     }
 }
 
 extension SingleNode: CommandTarget {
     package var nodeOptions: [ClusterOptions] { [self.options] }
-    package var preflight: Preflight { Preflight(options: self.options) }
     package var apiEndpoint: ControlPlaneEndpoint? { self.options.endpoint ?? self.options.ownEndpoint }
 
     package func checkFitsWhatIsThere(changed settings: Set<SettingDescriptor>) {}
@@ -51,12 +54,6 @@ extension SingleNode: CommandTarget {
 
 extension LocalCluster: CommandTarget {
     package var nodeOptions: [ClusterOptions] { self.nodes.map(\.options) }
-
-    package var preflight: Preflight {
-        var preflight = Preflight(options: self.options)
-        preflight.usesMachinesNetwork = false
-        return preflight
-    }
 
     /// The published port of the API.
     package var apiEndpoint: ControlPlaneEndpoint? {

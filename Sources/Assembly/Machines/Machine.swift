@@ -6,6 +6,15 @@ internal import Supervision
 /// A machine made of namespaces, on which Martlet runs as on any other. One process holds them: when it ends, the
 /// kernel ends all others and removes their mounts, links and rules, as a power cut would. Most calls block.
 package struct Machine: Sendable {
+    /// The process that holds the namespaces.
+    package struct Holder {
+        package let pid: Int32
+        package let handle: ProcessHandle
+
+        /// True between the machine's `pause` and `resume`.
+        package var isPaused: Bool { ProcessTree.isStopped(self.pid) }
+    }
+
     /// The file that identifies the holder.
     private let record: String
     private let recordOutlivesBoot: Bool
@@ -17,34 +26,21 @@ package struct Machine: Sendable {
         self.recordOutlivesBoot = recordOutlivesBoot
     }
 
-    /// The process that holds the namespaces; nil while the machine is off.
-    package var holder: (pid: Int32, handle: ProcessHandle)? {
-        let lines = (Files.line(self.record) ?? "").parts("\n")
-        guard let pid = lines.first.flatMap({ Int32($0) }), let handle = try? ProcessHandle(pid: pid),
-            lines == self.identity(of: pid), (try? handle.waitForExit(milliseconds: 0)) != true
+    /// Returns the holder; nil while the machine is off.
+    /// - Throws: `BootstrapError` if the record is damaged, or `SyscallError` if it cannot be read. The machine may
+    ///   then be running.
+    package func holder() throws -> Holder? {
+        guard let (pid, identity) = try self.readRecord(), let handle = try? ProcessHandle(pid: pid),
+            identity == self.identity(of: pid), (try? handle.waitForExit(milliseconds: 0)) != true
         else { return nil }
-        return (pid, handle)
+        return Holder(pid: pid, handle: handle)
     }
 
-    /// Throws a `BootstrapError` if the record is damaged. The machine then seems to be off, but may be running.
-    package func checkRecord() throws {
-        guard Files.kind(of: self.record) != nil else { return }
-        let text = String(decoding: try Files.read(self.record), as: UTF8.self)
-        let numbers = text.parts("\n").prefix(2).compactMap { UInt64($0) }
-        let isWhole = text.hasSuffix("\n") && text.parts("\n").count == (self.recordOutlivesBoot ? 3 : 2)
-        guard !isWhole || numbers.count < 2 else { return }
-        let remedy = "end its processes, as a reboot does, and then remove that file"
-        throw BootstrapError(.file, "\(self.record) is damaged, so it is not known whether its machine runs: \(remedy)")
-    }
+    /// True if it is known to have a holder, even if it is paused.
+    package var isOn: Bool { self.pid != nil }
 
-    /// True while it has a holder, even if it is paused.
-    package var isOn: Bool { self.holder != nil }
-
-    /// The path at which the host sees the machine's root directory; nil while it is off.
-    package var root: String? { self.holder.map { "/proc/\($0.pid)/root" } }
-
-    /// True between `pause` and `resume`.
-    package var isPaused: Bool { self.holder.map { ProcessTree.isStopped($0.pid) } ?? false }
+    /// The path at which the host sees the machine's root directory; nil unless it is on.
+    package var root: String? { self.pid.map { "/proc/\($0)/root" } }
 
     /// Records a process that has made new namespaces as their holder.
     package func adopt(holder pid: Int32) throws {
@@ -53,15 +49,15 @@ package struct Machine: Sendable {
 
     /// Kills all of its processes at once.
     /// - Returns: false if one has not ended within that time, as when it waits for a disk.
-    /// - Throws: the error of `checkRecord`.
+    /// - Throws: the errors of `holder`.
     @discardableResult
     package func powerOff(waitingMilliseconds: Int32) throws -> Bool {
-        try self.checkRecord()
-        guard let (pid, handle) = self.holder else { return true }
+        guard let holder = try self.holder() else { return true }
         // The first process ends only after all others. It is the holder, or else the child that dies with that.
-        let children = ProcessTree.all.filter { $0.parent == pid }.compactMap { try? ProcessHandle(pid: $0.pid) }
-        try handle.signal(SIGKILL)
-        return try ([handle] + children).allSatisfy { try $0.waitForExit(milliseconds: waitingMilliseconds) }
+        let children = ProcessTree.all.filter { $0.parent == holder.pid }
+        let handles = [holder.handle] + children.compactMap { try? ProcessHandle(pid: $0.pid) }
+        try holder.handle.signal(SIGKILL)
+        return try handles.allSatisfy { try $0.waitForExit(milliseconds: waitingMilliseconds) }
     }
 
     /// Stops all of its processes by SIGSTOP. Its kernel goes on accepting connections.
@@ -81,13 +77,31 @@ package struct Machine: Sendable {
 
     /// Returns the arguments with which root's `nsenter` runs a command on the machine; nil while it is off.
     /// - Parameter onlyNetwork: true to leave the command with the host's files and working directory.
-    package func entering(_ command: [String], onlyNetwork: Bool = false) -> [String]? {
-        guard let pid = self.holder?.pid else { return nil }
+    /// - Throws: the errors of `holder`.
+    package func entering(_ command: [String], onlyNetwork: Bool = false) throws -> [String]? {
+        guard let pid = try self.holder()?.pid else { return nil }
         let others = ["--mount", "--uts", "--ipc", "--pid=/proc/\(pid)/ns/pid_for_children"]
         return ["--target", "\(pid)", "--net"] + (onlyNetwork ? [] : others) + ["--"] + command
     }
 
-    private var processes: Set<Int32> { self.holder.map { ProcessTree.families(of: [$0.pid]) } ?? [] }
+    private var pid: Int32? { (try? self.holder())?.pid }
+    private var processes: Set<Int32> { self.pid.map { ProcessTree.families(of: [$0]) } ?? [] }
+
+    /// Returns what `adopt` has written; nil if there is no record.
+    private func readRecord() throws -> (pid: Int32, identity: [String])? {
+        let text: String
+        do throws(SyscallError) {
+            text = String(decoding: try Files.read(self.record), as: UTF8.self)
+        } catch {
+            guard error.isNotFound else { throw error }
+            return nil
+        }
+        let lines = text.parts("\n")
+        let isWhole = text.hasSuffix("\n") && lines.count == (self.recordOutlivesBoot ? 3 : 2)
+        if isWhole, let pid = Int32(lines[0]), UInt64(lines[1]) != nil { return (pid, lines) }
+        let remedy = "end its processes, as a reboot does, and then remove that file"
+        throw BootstrapError(.file, "\(self.record) is damaged, so it is not known whether its machine runs: \(remedy)")
+    }
 
     /// Returns the lines by which a process is recognized, although PIDs are reused.
     private func identity(of pid: Int32) -> [String] {

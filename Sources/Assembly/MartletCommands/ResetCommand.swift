@@ -42,8 +42,8 @@ struct ResetCommand: AsyncParsableCommand {
             console: console
         )
         let logger = self.logging.logger()
-        let teardown = ClusterTeardown(options: options, plan: plan, as: operation, console: console, logger: logger)
+        let teardown = options.teardown(plan, as: operation, console: console, logger: logger)
         try await teardown.leaveStore(force: self.removal.confirmation.force)
-        try await teardown.includingLocalNodes.reset(deletingVolumes: deletesVolumes, keepsProgram: true)
+        try await teardown.reset(deletingVolumes: deletesVolumes, keepsProgram: true)
     }
 }

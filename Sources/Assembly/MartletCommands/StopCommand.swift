@@ -39,13 +39,11 @@ struct StopCommand: AsyncParsableCommand {
         let logger = self.logging.logger()
         // The machine goes down whatever owns the node, and the pods would then lose their grace periods.
         guard !self.shutdown else {
-            return try await ClusterTeardown(options: options, plan: plan, console: console, logger: logger)
-                .includingLocalNodes
-                .shutDown()
+            return try await options.teardown(plan, console: console, logger: logger).shutDown()
         }
         try await NodeOperation.run(.stop, in: options.dataDirectory) { operation in
-            try await ClusterTeardown(options: options, plan: plan, as: operation, console: console, logger: logger)
-                .includingLocalNodes.stop(includingPods: self.all)
+            let teardown = options.teardown(plan, as: operation, console: console, logger: logger)
+            try await teardown.stop(includingPods: self.all)
         }
     }
 }

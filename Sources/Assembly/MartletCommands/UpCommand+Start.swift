@@ -35,9 +35,7 @@ extension UpCommand {
         try ContainerInit.run(options) {
             try self.start(options, configuration, logger: logger)
         } shutDown: { [options] in
-            let plan = try ResetPlan(options)
-            try await ClusterTeardown(options: options, plan: plan, console: Console(), logger: logger)
-                .includingLocalNodes.shutDown()
+            try await options.teardown(ResetPlan(options), console: Console(), logger: logger).shutDown()
         }
     }
 

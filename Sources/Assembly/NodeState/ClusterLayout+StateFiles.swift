@@ -114,7 +114,6 @@ extension ClusterLayout {
             self.lastBackup.finding(so: "the last backup is not known"),
             HostPathRecord(self).file.finding(so: "the node's files and mounts outside its directories stay there"),
             self.kernelSettings.finding(so: "the kernel's settings are not restored"),
-            NamedClusterRecord.file(below: "").finding(so: "the next start of this named cluster is refused"),
             self.stuckPods.finding(so: unchecked),
         ]
         let components = ProcessRole.allCases.map { self.components(of: $0).file.finding(so: unchecked) }

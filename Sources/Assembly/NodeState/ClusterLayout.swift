@@ -20,9 +20,12 @@ package struct ClusterLayout: Hashable, Sendable {
     package static let logDirectory = "/var/log/martlet"
     /// The name of the built-in network's CNI configuration file.
     package static let networkListName = "10-martlet.conflist"
+    /// The place of the local nodes' directories, below each of their host's.
+    private static let localNodesPath = "/nodes"
+    private static let machineRecordSuffix = ".pid"
 
     package let dataDirectory: String
-    let stateDirectory: String
+    package let stateDirectory: String
 
     /// The default layout of a machine whose root directory is at this path.
     package init(below root: String) {
@@ -37,16 +40,33 @@ package struct ClusterLayout: Hashable, Sendable {
     /// Returns the data directory of the host that a local node with this data directory would have.
     package static func host(of directory: String) -> String? {
         let nodes = Files.parent(directory)
-        return nodes.hasSuffix("/nodes") ? Files.parent(nodes) : nil
+        return nodes.hasSuffix(Self.localNodesPath) ? Files.parent(nodes) : nil
+    }
+
+    /// Returns the layout of a local node of this host.
+    package func localNode(named name: String) -> ClusterLayout {
+        let path = "\(Self.localNodesPath)/\(name)"
+        return ClusterLayout(dataDirectory: self.dataDirectory + path, stateDirectory: self.stateDirectory + path)
     }
 
     /// Returns the layouts of the local nodes that have a directory in this one. Blocks.
     package func localNodes() throws -> [ClusterLayout] {
-        try Files.names(inOptional: "\(self.dataDirectory)/nodes").map { name in
-            let path = "/nodes/\(name)"
-            return ClusterLayout(dataDirectory: self.dataDirectory + path, stateDirectory: self.stateDirectory + path)
-        }
+        try Files.names(inOptional: self.dataDirectory + Self.localNodesPath).map(self.localNode(named:))
     }
+
+    /// Returns this layout, followed by those of its `localNodes`. Blocks.
+    package func withLocalNodes() throws -> [ClusterLayout] { try [self] + self.localNodes() }
+
+    /// The record of a local node's machine. It lies beside the state directory, which a power cut takes away.
+    package var machineRecord: String { self.stateDirectory + Self.machineRecordSuffix }
+
+    /// The names of the local nodes that have a `machineRecord`. Blocks.
+    package var machineNames: [String] {
+        let files = (try? Files.names(in: self.stateDirectory + Self.localNodesPath)) ?? []
+        let suffix = Self.machineRecordSuffix
+        return files.filter { $0.hasSuffix(suffix) }.map { String($0.dropLast(suffix.count)) }
+    }
+
     /// The runtime's records, with what containers have written.
     package var runtimeRecords: [String] { ["containers", "sandboxes"].map { "\(self.dataDirectory)/\($0)" } }
     /// The OCI bundles of the containers that were created since the machine's boot, by their IDs.

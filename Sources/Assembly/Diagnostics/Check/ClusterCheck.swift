@@ -50,7 +50,8 @@ package struct ClusterCheck: Sendable {
         let options = self.node.options
         let causes = NetworkCauses(options: options, host: HostFacts(options, isRunning: false))
         async let targets = ProbeTargets(causes)
-        let findings = await self.subject.startBlockers(logger: self.node.logger) + causes.host.findings
+        let preflight = await self.subject.preflight.findings(isRunning: false)
+        let findings = await preflight + self.subject.startBlockers(logger: self.node.logger) + causes.host.findings
         let machine = CheckResult("machine", "programs, kernel, ports, disks, files", findings: findings)
         return await [machine, targets.nameServers]
     }

@@ -1,4 +1,5 @@
 internal import Core
+internal import Diagnostics
 package import Lifecycle
 internal import Linux
 internal import LocalClusters
@@ -165,7 +166,7 @@ package struct Installer {
         try Self.checkIsInstalled()
         try await self.unit?.disable(console: self.console)
         try await OpenRCService(self.options)?.disable()
-        try await self.teardown(ResetPlan(self.options), as: operation).includingLocalNodes.stop(includingPods: false)
+        try await self.teardown(ResetPlan(self.options), as: operation).stop(includingPods: false)
         _ = try await self.removeFiles()
         self.console.line("Martlet is uninstalled. Its cluster stays in \(self.options.dataDirectory).")
     }
@@ -201,15 +202,12 @@ package struct Installer {
         }
     }
 
-    private func teardown(_ plan: ResetPlan, as operation: NodeOperation?) -> ClusterTeardown {
-        ClusterTeardown(options: self.options, plan: plan, as: operation, console: self.console, logger: self.logger)
+    private func teardown(_ plan: ResetPlan, as operation: NodeOperation?) -> any Teardown {
+        self.options.teardown(plan, as: operation, console: self.console, logger: self.logger)
     }
 
     private func reset(_ plan: ResetPlan, deletingVolumes: Bool, as operation: NodeOperation? = nil) async throws {
         try await self.unit?.disable(console: self.console)
-        try await self.teardown(plan, as: operation).includingLocalNodes.reset(
-            deletingVolumes: deletingVolumes,
-            keepsProgram: false
-        )
+        try await self.teardown(plan, as: operation).reset(deletingVolumes: deletingVolumes, keepsProgram: false)
     }
 }

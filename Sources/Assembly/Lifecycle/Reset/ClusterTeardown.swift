@@ -21,6 +21,8 @@ package protocol Teardown {
     func stop(includingPods: Bool) async throws
     /// Has the kubelet stop the pods as at a machine's shutdown, and then stops whatever is left.
     func shutDown() async throws
+    /// Takes a control plane out of the store's members, before a reset. Throws if that fails, unless `force` is true.
+    func leaveStore(force: Bool) async throws
     /// Removes the cluster from the machine (`martlet reset`). Volumes with data stay unless `deletingVolumes` is true.
     /// - Parameter keepsProgram: false if `martlet` is removed next, so that no advice may need it.
     func reset(deletingVolumes: Bool, keepsProgram: Bool) async throws

@@ -22,13 +22,12 @@ package struct StartBlockers: Sendable {
     /// - Parameter isRunning: true for a node that has been started, whose store or credentials may still be refused.
     package func findings(isRunning: Bool) async -> [Finding] {
         let layout = ClusterLayout(self.options)
-        do {
+        let blocker = self.blocker {
             if !isRunning { try self.checkDirectories() }
             // A worker that runs needs these files too, as soon as one of its components restarts.
             if self.options.isWorker { try self.checkCredentials() }
-        } catch {
-            return [Finding(startError: error, start: Remedies(self.options).start)]
         }
+        if let blocker { return [blocker] }
         let store = StoreRecord(layout)
         guard let failure = (isRunning ? nil : store.failure(of: self.options)) ?? store.lastFailure else {
             return FindingRecord(layout, .start).findings
@@ -38,11 +37,17 @@ package struct StartBlockers: Sendable {
 
     /// The blockers of a directory that is not meant to have a store or a worker's credentials.
     package var findingsWithoutStore: [Finding] {
+        if let blocker = self.blocker(foundBy: self.checkDirectories) { return [blocker] }
+        return FindingRecord(ClusterLayout(self.options), .start).findings
+    }
+
+    /// Runs one of a start's checks, and returns its error as a finding; nil if it passes.
+    package func blocker(foundBy check: () throws -> Void) -> Finding? {
         do {
-            try self.checkDirectories()
-            return FindingRecord(ClusterLayout(self.options), .start).findings
+            try check()
+            return nil
         } catch {
-            return [Finding(startError: error, start: Remedies(self.options).start)]
+            return Finding(startError: error, start: Remedies(self.options).start)
         }
     }
 

@@ -145,11 +145,10 @@ package struct IsolatedCluster {
 
     /// Moves this process into the namespaces, and returns their first process.
     private func join(holding lock: Descriptor) throws -> ProcessHandle {
-        // New namespaces would take the place of any that run.
-        try self.files.machine.checkRecord()
+        // A damaged record throws, since new namespaces would take the place of any that run.
+        let isRunning = try self.files.machine.holder() != nil
         let cgroup = self.files.cgroup
         let scope = cgroup == nil ? try Self.enterScope() : nil
-        let isRunning = self.files.machine.isOn
         if !isRunning {
             try Self.checkKernel()
             try cgroup?.make()
@@ -160,16 +159,16 @@ package struct IsolatedCluster {
             if let scope { try ControlGroups.delegate(scope) }
         }
         try cgroup?.delegate()
-        guard let (pid, first) = self.files.machine.holder else {
+        guard let first = try self.files.machine.holder() else {
             throw BootstrapError(.process, "the cluster's namespaces have ended: run this command again")
         }
         // What this command starts must lie below the root of the cgroup namespace.
-        if scope != nil, let group = Self.cgroup(of: pid), access(group, W_OK) == 0 {
+        if scope != nil, let group = Self.cgroup(of: first.pid), access(group, W_OK) == 0 {
             try Files.write(Array("0".utf8), to: group + "/cgroup.procs")
         }
         let all: CurrentProcess.Namespaces = [.mounts, .network, .hostname, .ipc, .cgroups, .processes]
-        try CurrentProcess.enter(getuid() == 0 ? all : all.union(.users), of: first.descriptor)
-        return first
+        try CurrentProcess.enter(getuid() == 0 ? all : all.union(.users), of: first.handle.descriptor)
+        return first.handle
     }
 
     private static func checkKernel() throws {

@@ -2,7 +2,7 @@ internal import Blocking
 internal import Core
 package import Diagnostics
 internal import FoundationEssentials
-internal import Lifecycle
+package import Lifecycle
 internal import Linux
 package import Logging
 internal import Machines
@@ -13,13 +13,19 @@ package import Reporting
 internal import Supervision
 
 extension LocalCluster: DiagnosticSubject {
-    package var isRunning: Bool { self.nodes.contains(where: \.machine.isOn) }
+    package var isRunning: Bool { self.nodes.contains { $0.state() != .off } }
+
+    package var preflight: Preflight {
+        var preflight = Preflight(options: self.options)
+        preflight.usesMachinesNetwork = false
+        return preflight
+    }
 
     /// Returns the status of the first node that has an API, with the findings of all of them.
     package func collectStatus(logger: Logger) async -> NodeStatus {
         let reports = await self.nodes.mapAtOnce { node -> (status: NodeStatus?, findings: [Finding]) in
             // A new command would run on a paused machine, and report each stopped process by itself.
-            guard !node.machine.isPaused else { return (nil, [node.finding("is paused")]) }
+            guard node.state() != .paused else { return (nil, [node.finding("is paused")]) }
             do {
                 let status: NodeStatus = try await node.report(of: "status", within: probeTimeLimit * 5)
                 return (status, status.attention.map { $0.on(node.name) })
@@ -29,9 +35,9 @@ extension LocalCluster: DiagnosticSubject {
         }
         let all = reports.compactMap(\.status)
         let host = await HostFacts.settled(self.options, isRunning: !all.isEmpty)
-        let layout = ClusterLayout(self.options)
-        let record = PublicationRecord.read(layout)
-        var status = NodeStatus(merging: all, on: host, of: self.options)
+        let record = PublicationRecord.read(ClusterLayout(self.options))
+        let first = self.nodes.first.flatMap { try? InstalledNode.options(in: $0.options.dataDirectory) }
+        var status = NodeStatus(merging: all, on: host, of: first ?? self.options)
         status.publishedPorts = record?.entries
         if all.isEmpty {
             let backups = await self.nodes.mapAtOnce { await $0.options.lastBackup() }
@@ -40,7 +46,7 @@ extension LocalCluster: DiagnosticSubject {
         let start = [RemedyStep.martlet(.up(), in: self.options.dataDirectory)]
         let cause = "the host's process has ended, which also keeps the host's firewall rules"
         let ports = record?.findings ?? [Finding(.portUnpublished, "no port is published", cause: cause, steps: start)]
-        let findings = host.networkFindings + ports + layout.damagedFiles + reports.flatMap(\.findings)
+        let findings = host.networkFindings + ports + self.options.damagedFiles + reports.flatMap(\.findings)
         status.attention = self.isRunning ? findings : [Finding(.stopped, "the cluster is not running", steps: start)]
         return status
     }
@@ -48,22 +54,18 @@ extension LocalCluster: DiagnosticSubject {
     /// The host has no store of its own, although it may have the record of one that it has handed to its first node.
     package func startBlockers(logger: Logger) async -> [Finding] {
         let blockers = StartBlockers(options: self.options, logger: logger)
-        let ofNodes = self.nodes.compactMap { node -> Finding? in
-            do {
-                try ClusterLayout(node.options).settings.check()
-                return nil
-            } catch {
-                return Finding(startError: error, start: Remedies(self.options).start).on(node.name)
-            }
+        let ofNodes = self.nodes.compactMap { node in
+            blockers.blocker { try ClusterLayout(node.options).settings.check() }?.on(node.name)
         }
-        return await self.preflight.findings(isRunning: false) + blockers.findingsWithoutStore + ofNodes
+        return blockers.findingsWithoutStore + ofNodes
     }
 
     /// Checks from the first control plane that runs, which reaches all nodes, and adds the status of all machines.
     package func checks(logger: Logger) async -> [CheckResult] {
         let status = await self.status(logger: logger)
         let own = [CheckResult("status", "\(self.nodes.count) nodes", findings: status.attention)]
-        guard let node = self.nodes.first(where: { $0.isControlPlane && $0.name == status.name }) else { return own }
+        let node = self.nodes.first { $0.name == status.name }
+        guard let node, node.isControlPlane, node.state() == .running else { return own }
         do {
             let checks: [CheckResult] = try await node.report(of: "check", within: .seconds(180))
             return own + checks.dropFirst()
@@ -98,7 +100,12 @@ extension LocalNode {
 
     /// The finding for a machine that gave no report.
     fileprivate func silence(_ error: any Error) -> Finding {
-        self.finding(self.machine.isOn ? "gave no report: \(error)" : "is off")
+        switch self.state() {
+        case .off: self.finding("is off")
+        // A start would fail with the same error, which has its own remedy.
+        case .unknown: Finding(.machineOff, "\(self.name) cannot be asked", cause: "\(error)")
+        case .running, .paused, .disconnected: self.finding("gave no report: \(error)")
+        }
     }
 
     fileprivate func finding(_ state: String) -> Finding {

@@ -43,9 +43,8 @@ package struct LocalCluster: Sendable {
     /// Finds the nodes by the records of their machines, so that they can be stopped although the settings are lost.
     /// Returns nil if there are none. Only their names and directories are right.
     init?(machinesOf place: ClusterOptions) {
-        let records = (try? Files.names(in: "\(place.stateDirectory)/nodes")) ?? []
         var options = place
-        options.localNodes.count = records.compactMap(LocalNode.number(ofRecord:)).max()
+        options.localNodes.count = ClusterLayout(place).machineNames.compactMap(LocalNode.number(named:)).max()
         self.init(options)
     }
 
@@ -97,8 +96,9 @@ package struct LocalCluster: Sendable {
         options.nodeAddress = self.shape.address(10 + number)
         options.secondNodeAddress = self.shape.addresses(10 + number).dropFirst().first
         options.isSecondNodeAddressFixed = options.secondNodeAddress != nil
-        options.dataDirectory += "/nodes/\(options.nodeName)"
-        options.stateDirectory += "/nodes/\(options.nodeName)"
+        let layout = ClusterLayout(self.options).localNode(named: options.nodeName)
+        options.dataDirectory = layout.dataDirectory
+        options.stateDirectory = layout.stateDirectory
         options.kubeconfig = "\(options.dataDirectory)/pki/admin.conf"
         return LocalNode(
             options: options,

@@ -13,6 +13,8 @@ package struct LocalNode: Sendable {
     /// The state of the machine, whatever runs on it.
     enum State: String {
         case running, paused, disconnected, off
+        /// Its record is damaged, or cannot be read.
+        case unknown
     }
 
     package let options: ClusterOptions
@@ -27,16 +29,13 @@ package struct LocalNode: Sendable {
     /// Returns the name of the node with a number.
     package static func name(_ number: Int) -> String { "node-\(number)" }
 
-    /// Returns the number of the node whose machine has a record of this name; nil for any other file.
-    static func number(ofRecord name: String) -> Int? {
-        let number = name.cut(at: ".").head.cut(at: "-").tail.flatMap { UInt8($0) }.map(Int.init) ?? 0
-        return number > 0 && name == Self.name(number) + ".pid" ? number : nil
-    }
+    /// Returns the number of the node with a name; nil if no node can have that name.
+    static func number(named name: String) -> Int? { (1...Int(UInt8.max)).first { Self.name($0) == name } }
 
     package var name: String { self.options.nodeName }
     /// The namespaces in which it runs.
-    package var machine: Machine { Machine(record: self.pidFile, recordOutlivesBoot: false) }
-    private var pidFile: String { "\(self.options.stateDirectory).pid" }
+    package var machine: Machine { Machine(record: self.record, recordOutlivesBoot: false) }
+    private var record: String { ClusterLayout(self.options).machineRecord }
 
     /// True once `init` or `join` has come far enough for `martlet up` to start it.
     package var isSetUp: Bool {
@@ -45,11 +44,15 @@ package struct LocalNode: Sendable {
             && (self.options.isControlPlaneSetUp || Files.exists(layout.kubeletKubeconfig))
     }
 
-    /// - Parameter links: the host's links; nil if they cannot be read, and the machine then counts as connected.
-    func state(_ links: HostLinks?) -> State {
-        guard self.machine.isOn else { return .off }
-        if self.machine.isPaused { return .paused }
-        return links.map(self.port.isConnected) ?? true ? .running : .disconnected
+    /// - Parameter links: the host's links. Without them the machine counts as connected.
+    func state(_ links: HostLinks? = nil) -> State {
+        do {
+            guard let holder = try self.machine.holder() else { return .off }
+            if holder.isPaused { return .paused }
+            return links.map(self.port.isConnected) ?? true ? .running : .disconnected
+        } catch {
+            return .unknown
+        }
     }
 
     /// True if the machine runs, and Martlet on it.
@@ -99,13 +102,13 @@ package struct LocalNode: Sendable {
         for name in [self.options.cgroupName, self.options.systemCgroupName] { try await ControlGroups.remove(name) }
         for component in self.options.components { try await component.removeFromHost(self.options) }
         try Files.removeTree(self.options.stateDirectory)
-        try Files.remove(self.pidFile)
+        try Files.remove(self.record)
     }
 
     /// The arguments of `nsenter` that run a command on the machine.
     /// - Parameter onlyNetwork: true to leave the command with the host's files and working directory.
     package func entering(_ command: [String], onlyNetwork: Bool = false) throws -> [String] {
-        guard let arguments = self.machine.entering(command, onlyNetwork: onlyNetwork) else {
+        guard let arguments = try self.machine.entering(command, onlyNetwork: onlyNetwork) else {
             throw BootstrapError(.notReady, "\(self.name) is off: \(command: .startNode(self.name)) starts it")
         }
         return arguments

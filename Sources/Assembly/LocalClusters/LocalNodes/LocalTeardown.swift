@@ -18,6 +18,8 @@ struct LocalTeardown: Teardown {
         try await self.stop(includingPods: true)
     }
 
+    func leaveStore(force: Bool) async throws { try await self.host.leaveStore(force: force) }
+
     func reset(deletingVolumes: Bool, keepsProgram: Bool) async throws {
         try await self.host.disableService()
         try await self.powerOff()

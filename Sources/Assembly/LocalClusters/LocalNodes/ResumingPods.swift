@@ -28,7 +28,7 @@ package struct ResumingPods: Sendable {
     package init(kubeconfig: String, host: ClusterLayout) throws {
         self.kubeconfig = kubeconfig
         self.host = host
-        self.nodes = try [host] + host.localNodes()
+        self.nodes = try host.withLocalNodes()
     }
 
     /// Returns when each pod is Ready again, unless it needs help for that, and when the ports that lead to the pods

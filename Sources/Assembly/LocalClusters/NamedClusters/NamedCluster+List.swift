@@ -1,4 +1,5 @@
 internal import Glibc
+internal import Machines
 internal import NodeConfiguration
 internal import NodeState
 internal import Reporting
@@ -35,13 +36,21 @@ extension NamedCluster {
         return addresses
     }
 
+    private var state: String {
+        do {
+            if try self.files.machine.holder() != nil, self.isRunning { return "running" }
+            return self.isProvisional ? "starting" : "stopped"
+        } catch {
+            return "unknown"
+        }
+    }
+
     fileprivate var row: [String] {
         let nodes = self.settings.localNodes
-        let rest = self.isProvisional ? "starting" : "stopped"
-        let state = self.isRunning ? "running" : rest
         let addresses = try? self.addresses()
         let places = [addresses?.api.url, addresses?.httpURL, addresses?.registry]
-        return [self.name, state, "\((nodes.count ?? 1) - nodes.removed.count)"] + places.map { $0 ?? "<none>" }
+        let count = (nodes.count ?? 1) - nodes.removed.count
+        return [self.name, self.state, "\(count)"] + places.map { $0 ?? "<none>" }
     }
 }
 

@@ -37,8 +37,7 @@ package struct NamedCluster {
 
     /// Returns the layouts of the host and of all local nodes, in a cluster's directory or in a copy of it.
     static func layouts(below directory: String) throws -> [ClusterLayout] {
-        let host = ClusterLayout(below: directory)
-        return try [host] + host.localNodes()
+        try ClusterLayout(below: directory).withLocalNodes()
     }
 
     /// The settings of its last start.
