@@ -38,8 +38,11 @@ make_host() {
     unshare --net --uts sh -c "ip link set lo up && hostname $1 && exec sleep infinity" > /dev/null 2>&1 &
     host[$1]=$!
     disown
-    until_true on "$1" grep -x "$1" /proc/sys/kernel/hostname
+    until_true is_made "$1"
 }
+
+# is_made NAME: succeeds once a host has its own network and its name, which the machine may have had before.
+is_made() { [ ! "/proc/${host[$1]}/ns/net" -ef /proc/self/ns/net ] && on "$1" grep -x "$1" /proc/sys/kernel/hostname; }
 
 # on HOST COMMAND: runs a command on a host.
 on() { nsenter --target "${host[$1]:-$1}" --net --uts "${@:2}"; }

@@ -4,7 +4,9 @@
 set -euo pipefail
 export DEBIAN_FRONTEND=noninteractive KUBECONFIG=/etc/martlet/admin.kubeconfig
 # shellcheck source=/dev/null
-. ./wait.sh && . ./conditions.sh
+. ./wait.sh
+# shellcheck source=/dev/null
+. ./conditions.sh
 
 field() { mctl get "$1" -o json | jq -r "$2"; }
 in_pod() { timeout 60 mctl exec "$1" -- /bin/busybox "${@:2}"; }

@@ -4,7 +4,9 @@
 set -euo pipefail
 export DEBIAN_FRONTEND=noninteractive KUBECONFIG=/etc/martlet/admin.kubeconfig
 # shellcheck source=/dev/null
-. ./wait.sh && . ./conditions.sh
+. ./wait.sh
+# shellcheck source=/dev/null
+. ./conditions.sh
 # Emulated machines take many minutes to start these drivers.
 export PATIENCE=900
 out_of_service=node.kubernetes.io/out-of-service=nodeshutdown:NoExecute
