@@ -221,9 +221,10 @@ check/critest: build ## The CRI validation suite of cri-tools on the runtime alo
 	$(call install,jq)
 	$(SUDO) env FOCUS='$(FOCUS)' MIRROR='$(MIRROR)' LOGS='$(LOGS)' Tests/Release/critest.sh $(CURRENT_PROGRAM) '$(CRITEST)'
 
-check/upgrade: test-deps build ## Four busy nodes from an earlier martlet to this one, and back; FORMER=FILE.
+check/upgrade: test-deps build ## Four busy nodes and named clusters from an earlier martlet to this one, and back; FORMER=FILE.
 	$(call need,-x,FORMER,the martlet of an earlier build)
 	$(WITH_TOOLS) Tests/Release/upgrade.sh '$(FORMER)' $(CURRENT_PROGRAM)
+	$(WITH_TOOLS) Tests/Release/upgrade-named.sh '$(FORMER)' $(CURRENT_PROGRAM)
 
 LIBRARY_FOLDER ?= $(HOME)/.cache/martlet-library-test
 
