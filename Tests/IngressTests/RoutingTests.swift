@@ -424,6 +424,19 @@ struct RoutingTests {
         }
     }
 
+    /// An earlier release ran HAProxy as another user, whose sockets stay behind at an upgrade.
+    @Test func theSocketsOfAnotherUserDoNotPreventAStart() async throws {
+        try await LiveProxy.run { proxy in
+            proxy.scene.secret("users", data: ["auth": "ada:{PLAIN}x"])
+            try proxy.scene.serve("web.test", ["auth-type": "basic", "auth-secret": "users"])
+            try await proxy.apply()
+            try await proxy.process.kill()
+            try Files.setOwner("\(proxy.process.directory)/inner-mirror.sock", user: 102, group: 102)
+            try await proxy.apply()
+            #expect(try proxy.get("ada:x@web.test") == "a /")
+        }
+    }
+
     @Test func aTakenPortLeavesTheOthersServed() async throws {
         try await LiveProxy.run { proxy in
             try proxy.scene.ingress("web", Self.root)

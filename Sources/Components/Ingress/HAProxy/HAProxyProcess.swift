@@ -202,8 +202,9 @@ package struct HAProxyProcess: Sendable {
             "-dMglobal",
         ]
         try await offloaded {
-            // They belong to the account `haproxy` if an earlier release has left them.
-            for path in [self.pidPath, self.socketPath] { try Files.remove(path) }
+            // HAProxy cannot replace these if an earlier release has left them, since they belong to another user.
+            let sockets = try Files.names(in: self.directory).filter { $0.hasSuffix(".sock") }
+            for path in [self.pidPath] + sockets.map({ "\(self.directory)/\($0)" }) { try Files.remove(path) }
             guard let errorOutput = try self.run(arguments, in: self.makeGroups()) else { return }
             throw IngressError("start haproxy: \(errorOutput)")
         }
