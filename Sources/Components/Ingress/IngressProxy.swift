@@ -169,7 +169,7 @@ package struct IngressProxy: Sendable {
             } else {
                 self.logger.failed(to: "serve all routes", cause: problems.joined(separator: "; "), logAfter: .zero)
             }
-            if reported != Set(current) { self.save(omissions: driver.omissions) }
+            if reported != Set(current) { self.save(omissions: failures + driver.omissions) }
             reported = Set(current)
             return .atTick(every: Self.checkInterval)
         }
@@ -195,7 +195,7 @@ package struct IngressProxy: Sendable {
         return Array(problems.sorted().prefix(Self.externalProblemsMax))
     }
 
-    /// Keeps the omissions for `martlet status`. A failure is not reported, since the log and events have them too.
+    /// Keeps what is not served, and why, for `martlet status`. It may fail, since the log and events have that too.
     private func save(omissions: [String]) {
         let path = self.process.omissionsPath
         let text = omissions.joined(separator: "\n")
