@@ -1,6 +1,6 @@
 #!/bin/bash
-# A part of `make check NAME=upgrade`: takes named clusters of one and of two nodes from a former build to this one, back,
-# and forward again. They must keep their settings, the data of a claim, and the kept data of a deleted one.
+# A part of `make check NAME=upgrade`: takes named clusters of one and of two nodes from a former build to this one,
+# back, and forward again. They must keep their settings, the data of a claim, and the kept data of a deleted one.
 # Usage: upgrade-named.sh FORMER MARTLET, as root. Each program has its shim beside it.
 # shellcheck disable=SC2317 # `must` and the trap call the functions.
 set -uo pipefail

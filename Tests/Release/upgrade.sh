@@ -47,6 +47,8 @@ without_restarts() {
 }
 data_format() { $1 --version | grep -o 'data format [0-9]*'; }
 ingresses_work() { ask_ingresses | are_right_answers -; }
+# serves_step NODE: the last step's Ingress has no pods, which tells it from the default backend.
+serves_step() { curl -s -m 10 -o /dev/null -w '%{http_code}' -H "Host: step-$steps" "$(address_of $1)" | grep 503; }
 step() {
     program=$1; shift
     for name; do
@@ -55,6 +57,9 @@ step() {
         writes_go_on
         must until_true everything_works
         must kubectl create service clusterip "step-$((++steps))" --tcp 80
+        # Until its configuration changes, a node may keep the HAProxy that the other build has started.
+        must kubectl create ingress step-$steps --rule "step-$steps/*=step-$steps:80"
+        must until_true serves_step $name
         must until_true is_unchanged
         [ "$(proxy_users)" = "$before" ] || address_of $name >> $D/restarts
         echo "$name runs $($program --version), and nothing has changed"
