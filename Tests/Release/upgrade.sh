@@ -53,6 +53,8 @@ step() {
     program=$1; shift
     for name; do
         local before=$(proxy_users)
+        # The release notes ask for this on the way back, since 9ba33f83 cannot replace another user's sockets.
+        [ $program != $former ] || rm -f $D/state/nodes/$name/ingress/inner-*.sock
         must at $name upgrade apply $program --timeout 3m
         writes_go_on
         must until_true everything_works
