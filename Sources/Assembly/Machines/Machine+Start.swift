@@ -30,7 +30,9 @@ extension Machine {
         ).start()
         try self.adopt(holder: pid)
         while !Files.exists(readyMark) {
-            guard self.isOn else { throw BootstrapError(.process, "unshare made no namespaces for \(hostname)") }
+            guard try self.holder() != nil else {
+                throw BootstrapError(.process, "unshare made no namespaces for \(hostname)")
+            }
             try await SystemWallClock().sleep(for: .milliseconds(5))
         }
         return pid

@@ -13,6 +13,16 @@ package struct Machine: Sendable {
 
         /// True between the machine's `pause` and `resume`.
         package var isPaused: Bool { ProcessTree.isStopped(self.pid) }
+        /// The path at which the host sees the machine's root directory.
+        package var root: String { "/proc/\(self.pid)/root" }
+    }
+
+    /// The state of a machine. One that is paused is on.
+    package enum State {
+        case off
+        case on(Holder)
+        /// Its record is damaged, or cannot be read.
+        case unknown
     }
 
     /// The file that identifies the holder.
@@ -36,11 +46,14 @@ package struct Machine: Sendable {
         return Holder(pid: pid, handle: handle)
     }
 
-    /// True if it is known to have a holder, even if it is paused.
-    package var isOn: Bool { self.pid != nil }
-
-    /// The path at which the host sees the machine's root directory; nil unless it is on.
-    package var root: String? { self.pid.map { "/proc/\($0)/root" } }
+    /// Its state. Code that changes the machine asks for its `holder` instead, and so refuses an unknown one.
+    package var state: State {
+        do {
+            return try self.holder().map(State.on) ?? .off
+        } catch {
+            return .unknown
+        }
+    }
 
     /// Records a process that has made new namespaces as their holder.
     package func adopt(holder pid: Int32) throws {
@@ -61,18 +74,20 @@ package struct Machine: Sendable {
     }
 
     /// Stops all of its processes by SIGSTOP. Its kernel goes on accepting connections.
-    package func pause() {
+    /// - Throws: the errors of `holder`.
+    package func pause() throws {
         var stopped: Set<Int32> = []
         // A process may have started another one before it was stopped.
-        while case let more = self.processes.subtracting(stopped), !more.isEmpty {
+        while case let more = try self.processes().subtracting(stopped), !more.isEmpty {
             for pid in more { kill(pid, SIGSTOP) }
             stopped.formUnion(more)
         }
     }
 
     /// Lets its processes go on after a `pause`.
-    package func resume() {
-        for pid in self.processes { kill(pid, SIGCONT) }
+    /// - Throws: the errors of `holder`.
+    package func resume() throws {
+        for pid in try self.processes() { kill(pid, SIGCONT) }
     }
 
     /// Returns the arguments with which root's `nsenter` runs a command on the machine; nil while it is off.
@@ -84,8 +99,9 @@ package struct Machine: Sendable {
         return ["--target", "\(pid)", "--net"] + (onlyNetwork ? [] : others) + ["--"] + command
     }
 
-    private var pid: Int32? { (try? self.holder())?.pid }
-    private var processes: Set<Int32> { self.pid.map { ProcessTree.families(of: [$0]) } ?? [] }
+    private func processes() throws -> Set<Int32> {
+        try self.holder().map { ProcessTree.families(of: [$0.pid]) } ?? []
+    }
 
     /// Returns what `adopt` has written; nil if there is no record.
     private func readRecord() throws -> (pid: Int32, identity: [String])? {

@@ -326,7 +326,8 @@ package struct LocalCluster: Sendable {
     }
 
     private static func stopPods(of node: LocalNode, asAtShutdown: Bool) async throws {
-        guard node.machine.isOn, node.isSetUp else { return }
+        // A machine in an unknown state is refused when it is to be powered off, which comes next.
+        guard case .on = node.machine.state, node.isSetUp else { return }
         // A paused node must be resumed before it can stop its pods.
         try await node.powerOn()
         // A node that has lost its settings no longer knows its state directory.
@@ -335,8 +336,17 @@ package struct LocalCluster: Sendable {
     }
 
     /// Powers all nodes off, and removes their bridge.
+    /// - Throws: the error of the first node that fails, once the others are off.
     func stop() async throws {
-        for node in self.nodes { try await node.powerOff() }
+        var errors: [any Error] = []
+        for node in self.nodes {
+            do {
+                try await node.powerOff()
+            } catch {
+                errors.append(error)
+            }
+        }
+        if let error = errors.first { throw error }
         if if_nametoindex(self.bridge) != 0 { try await Program.required("ip").run(["link", "delete", self.bridge]) }
     }
 

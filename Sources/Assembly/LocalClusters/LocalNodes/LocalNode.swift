@@ -30,7 +30,10 @@ package struct LocalNode: Sendable {
     package static func name(_ number: Int) -> String { "node-\(number)" }
 
     /// Returns the number of the node with a name; nil if no node can have that name.
-    static func number(named name: String) -> Int? { (1...Int(UInt8.max)).first { Self.name($0) == name } }
+    static func number(named name: String) -> Int? {
+        guard let number = UInt8(name.drop { !$0.isNumber }).map(Int.init), number > 0 else { return nil }
+        return Self.name(number) == name ? number : nil
+    }
 
     package var name: String { self.options.nodeName }
     /// The namespaces in which it runs.
@@ -46,12 +49,11 @@ package struct LocalNode: Sendable {
 
     /// - Parameter links: the host's links. Without them the machine counts as connected.
     func state(_ links: HostLinks? = nil) -> State {
-        do {
-            guard let holder = try self.machine.holder() else { return .off }
-            if holder.isPaused { return .paused }
-            return links.map(self.port.isConnected) ?? true ? .running : .disconnected
-        } catch {
-            return .unknown
+        switch self.machine.state {
+        case .off: .off
+        case .unknown: .unknown
+        case .on(let holder) where holder.isPaused: .paused
+        case .on: links.map(self.port.isConnected) == false ? .disconnected : .running
         }
     }
 
@@ -61,8 +63,17 @@ package struct LocalNode: Sendable {
     /// The PID that the node's supervisor has on the machine; nil if it is stopped.
     private var supervisor: Int32? { ProcessLock.holder(path: ClusterLayout(self.options).pidFile) }
 
-    /// A path of the program that a serving node runs, even if its file has been replaced.
-    package var runningProgram: String { "\(self.machine.root ?? "/proc/0/root")/proc/\(self.supervisor ?? 0)/exe" }
+    /// Returns a path of the program that the node runs, even if its file has been replaced.
+    /// - Throws: `BootstrapError` if it does not run.
+    func runningProgram() throws -> String {
+        guard let root = try self.machine.holder()?.root, let supervisor else {
+            throw BootstrapError(
+                .notReady,
+                "\(self.name) has just stopped: \(command: .startNode(self.name)) starts it"
+            )
+        }
+        return "\(root)/proc/\(supervisor)/exe"
+    }
 
     /// The settings that `join` and `restore` need as arguments. The node gets the others from the cluster.
     var ownArguments: [String] {
@@ -77,7 +88,7 @@ package struct LocalNode: Sendable {
 
     /// Creates the machine if it is off, resumes it if it is paused, and connects it to the bridge.
     func powerOn() async throws {
-        if !self.machine.isOn {
+        if try self.machine.holder() == nil {
             // The host does this, since the node's PID namespace hides the processes that must move.
             try ControlGroups.delegateNamespaceRoot()
             try await self.powerOff()
@@ -92,7 +103,7 @@ package struct LocalNode: Sendable {
             )
         }
         try await self.port.connect()
-        self.machine.resume()
+        try self.machine.resume()
     }
 
     /// Ends all of the machine's processes at once, and removes what a reboot would.

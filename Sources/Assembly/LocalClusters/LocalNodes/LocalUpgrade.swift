@@ -26,7 +26,7 @@ package struct LocalUpgrade {
         let path = program ?? Program.ownPath
         self.program = try Descriptor(path: path, .readOnly).path ?? path
         self.cluster = cluster
-        let old = try await NodeUpgrade.version(of: cluster.servingControlPlane().runningProgram)
+        let old = try await NodeUpgrade.version(of: cluster.servingControlPlane().runningProgram())
         let new = try await NodeUpgrade.version(of: self.program)
         // No kubelet may be newer than an API server.
         self.nodes = new.minor < old.minor ? nodes.reversed() : nodes

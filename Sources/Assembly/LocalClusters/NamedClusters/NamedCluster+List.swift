@@ -37,11 +37,10 @@ extension NamedCluster {
     }
 
     private var state: String {
-        do {
-            if try self.files.machine.holder() != nil, self.isRunning { return "running" }
-            return self.isProvisional ? "starting" : "stopped"
-        } catch {
-            return "unknown"
+        switch self.files.machine.state {
+        case .unknown: "unknown"
+        case .on(let holder) where Self.runsNode(on: holder): "running"
+        case .on, .off: self.isProvisional ? "starting" : "stopped"
         }
     }
 

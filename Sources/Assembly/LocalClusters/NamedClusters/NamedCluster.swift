@@ -47,7 +47,13 @@ package struct NamedCluster {
 
     /// True while one of its nodes runs, or the host of its local nodes.
     var isRunning: Bool {
-        let layouts = self.files.machine.root.flatMap { try? Self.layouts(below: $0) } ?? []
+        guard case .on(let holder) = self.files.machine.state else { return false }
+        return Self.runsNode(on: holder)
+    }
+
+    /// True if a node or a host of local nodes runs in the namespaces of this holder.
+    static func runsNode(on holder: Machine.Holder) -> Bool {
+        let layouts = (try? Self.layouts(below: holder.root)) ?? []
         return layouts.contains { ProcessLock.holder(path: $0.pidFile) != nil }
     }
 
@@ -75,7 +81,7 @@ package struct NamedCluster {
             console.emit
         )
         _ = try self.addContext(to: UserKubeconfig(path: self.kubeconfig, context: self.context), self.addresses())
-        guard podTimeout > .zero, let root = self.files.machine.root else { return }
+        guard podTimeout > .zero, let root = try self.files.machine.holder()?.root else { return }
         let pods = try ResumingPods(kubeconfig: self.kubeconfig, host: ClusterLayout(below: root))
         try ForkedProcess.run { [name] in
             ChosenCluster.name = name
@@ -85,7 +91,7 @@ package struct NamedCluster {
 
     /// Gives a stopped cluster other ports for those of its automatic ones that are taken, or were lost.
     private func replaceTakenPorts() throws {
-        guard !self.files.machine.isOn else { return }
+        guard try self.files.machine.holder() == nil else { return }
         try self.home.withLock {
             var record = try self.record()
             var choice = try PortChoice(in: self.home)
@@ -138,8 +144,9 @@ package struct NamedCluster {
     /// Stops the pods with their grace periods, and then all processes. The data stay.
     package func stop() throws {
         try OperationJournal(dataDirectory: self.files.layout.dataDirectory).checkIsIdle()
+        let isOn = try self.files.machine.holder() != nil
         do {
-            if self.files.machine.isOn { try self.martlet(["stop", "--all"]) }
+            if isOn { try self.martlet(["stop", "--all"]) }
         } catch {
             Console(standardError: true).warning("the pods are killed, since they could not be stopped.")
         }

@@ -62,7 +62,7 @@ package struct SavedCluster {
     private func copyStopped(_ cluster: NamedCluster, replacing: Bool) throws {
         let lock = try cluster.files.takeLock()
         defer { withExtendedLifetime(lock) {} }
-        guard !cluster.files.machine.isOn else {
+        guard try cluster.files.machine.holder() == nil else {
             throw BootstrapError(.notReady, "another command has started \(cluster.name) again, so nothing was saved")
         }
         try self.home.withUnfinishedDirectory { copy in
