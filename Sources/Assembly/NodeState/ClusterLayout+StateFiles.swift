@@ -118,6 +118,9 @@ extension ClusterLayout {
         ]
         let components = ProcessRole.allCases.map { self.components(of: $0).file.finding(so: unchecked) }
         let findings = FindingRecord.Topic.allCases.map { FindingRecord(self, $0).file.finding(so: unchecked) }
-        return (files + components + findings).compactMap(\.self)
+        // The local nodes of a named cluster leave its record to their host, so that it is reported once.
+        let record = Self.host(of: self.dataDirectory) == nil ? NamedClusterRecord.file(below: "") : nil
+        let ofCluster = record?.finding(so: "the next start of this named cluster is refused")
+        return (files + components + findings + [ofCluster]).compactMap(\.self)
     }
 }

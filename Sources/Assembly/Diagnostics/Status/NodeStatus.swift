@@ -117,8 +117,8 @@ extension NodeStatus {
 
     /// Merges the statuses of the nodes on one host: that of the first which has an API gets the pods of all.
     /// - Parameter options: the node that stands for them if there is no status.
-    package init(merging all: [NodeStatus], on host: HostFacts, of options: ClusterOptions) {
-        self = all.first { $0.process != nil && $0.apiFailure == nil } ?? all.first ?? NodeStatus(options)
+    package init(merging all: [NodeStatus], on host: HostFacts, of options: @autoclosure () -> ClusterOptions) {
+        self = all.first { $0.process != nil && $0.apiFailure == nil } ?? all.first ?? NodeStatus(options())
         if self.pods != nil { self.pods = all.flatMap { $0.pods ?? [] } }
         if self.stuckPods != nil { self.stuckPods = all.flatMap { $0.stuckPods ?? [] } }
         self.lastCrash = all.compactMap(\.lastCrash).max { $0.time < $1.time }

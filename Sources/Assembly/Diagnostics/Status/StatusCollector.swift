@@ -64,7 +64,7 @@ struct StatusCollector: Sendable {
         status.hungDirectory = await hungDirectory
         let files =
             self.addManifests(to: &status) + ManifestDirectory(self.options).staticPodFindings
-            + ImageArchives(directory: self.node.layout.images).findings + self.options.damagedFiles
+            + ImageArchives(directory: self.node.layout.images).findings + self.node.layout.damagedFiles
         let reported = FindingRecord.Topic.running.flatMap { FindingRecord(self.node.layout, $0).findings }
         let ofFiles = isRunning ? self.options.components.flatMap { $0.findings(self.options) } : []
         let startErrors = await preflight + blockers

@@ -35,9 +35,9 @@ extension LocalCluster: DiagnosticSubject {
         }
         let all = reports.compactMap(\.status)
         let host = await HostFacts.settled(self.options, isRunning: !all.isEmpty)
-        let record = PublicationRecord.read(ClusterLayout(self.options))
-        let first = self.nodes.first.flatMap { try? InstalledNode.options(in: $0.options.dataDirectory) }
-        var status = NodeStatus(merging: all, on: host, of: first ?? self.options)
+        let layout = ClusterLayout(self.options)
+        let record = PublicationRecord.read(layout)
+        var status = NodeStatus(merging: all, on: host, of: self.firstNodesOptions)
         status.publishedPorts = record?.entries
         if all.isEmpty {
             let backups = await self.nodes.mapAtOnce { await $0.options.lastBackup() }
@@ -46,9 +46,14 @@ extension LocalCluster: DiagnosticSubject {
         let start = [RemedyStep.martlet(.up(), in: self.options.dataDirectory)]
         let cause = "the host's process has ended, which also keeps the host's firewall rules"
         let ports = record?.findings ?? [Finding(.portUnpublished, "no port is published", cause: cause, steps: start)]
-        let findings = host.networkFindings + ports + self.options.damagedFiles + reports.flatMap(\.findings)
+        let findings = host.networkFindings + ports + layout.damagedFiles + reports.flatMap(\.findings)
         status.attention = self.isRunning ? findings : [Finding(.stopped, "the cluster is not running", steps: start)]
         return status
+    }
+
+    /// The saved options of the first node, or else the host's. Blocks.
+    private var firstNodesOptions: ClusterOptions {
+        self.nodes.first.flatMap { try? InstalledNode.options(in: $0.options.dataDirectory) } ?? self.options
     }
 
     /// The host has no store of its own, although it may have the record of one that it has handed to its first node.

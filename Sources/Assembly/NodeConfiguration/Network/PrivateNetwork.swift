@@ -3,7 +3,7 @@ internal import Documents
 internal import Glibc
 internal import Linux
 package import NodeState
-package import Reporting
+internal import Reporting
 internal import Runtime
 internal import Settings
 internal import Supervision
@@ -93,16 +93,5 @@ package struct PrivateNetwork: Sendable {
         }
         let answer = try Files.read(connection, Self.socket, upTo: 1 << 20)
         return try JSONFile.decode(JSONValue.self, from: answer, "the answer of slirp4netns")
-    }
-}
-
-extension ClusterOptions {
-    /// The findings for a node's damaged files. The record of a named cluster counts where its ports are published, so
-    /// that local nodes do not each report it. Blocks.
-    package var damagedFiles: [Finding] {
-        let record = PrivateNetwork(self).flatMap { _ in
-            NamedClusterRecord.file(below: "").finding(so: "the next start of this named cluster is refused")
-        }
-        return ClusterLayout(self).damagedFiles + [record].compactMap(\.self)
     }
 }
