@@ -24,8 +24,7 @@ extension NodeProcess {
     }
 
     private static func record(startError error: any Error, _ options: ClusterOptions) {
-        FindingRecord(ClusterLayout(options), .start).write([Finding(startError: error, start: Remedies(options).start)]
-        )
+        FindingRecord(ClusterLayout(options), .start).write([Remedies(options).finding(forStartError: error)])
     }
 
     /// Runs the components of the role until SIGTERM or SIGINT.

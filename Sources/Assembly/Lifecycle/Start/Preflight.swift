@@ -72,7 +72,7 @@ package struct Preflight {
             if !isRunning, problems.isEmpty { try self.checkSettings() }
             return problems.map(\.finding)
         } catch {
-            return [Finding(startError: error, start: Remedies(self.options).start)]
+            return [Remedies(self.options).finding(forStartError: error)]
         }
     }
 

@@ -47,7 +47,7 @@ package struct StartBlockers: Sendable {
             try check()
             return nil
         } catch {
-            return Finding(startError: error, start: Remedies(self.options).start)
+            return Remedies(self.options).finding(forStartError: error)
         }
     }
 

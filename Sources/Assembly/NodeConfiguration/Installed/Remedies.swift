@@ -42,6 +42,17 @@ package struct Remedies: Codable, Sendable {
     package var start: RemedyStep { self.isService ? .run("systemctl restart martlet") : self.martlet(.up(.detach)) }
     package var restart: [RemedyStep] { self.isService ? [self.start] : [self.martlet(.stop()), self.start] }
 
+    /// Returns the finding for an error with which a start has failed, or would fail.
+    package func finding(forStartError error: any Error) -> Finding {
+        let fallback = Finding(.startRefused, "the node does not start", cause: "\(error)")
+        var finding = (error as? BootstrapError)?.finding ?? fallback
+        guard finding.steps.isEmpty else { return finding }
+        var start = self.start
+        start.text = "fix that, then \(start.words)"
+        finding.steps = [start]
+        return finding
+    }
+
     /// The steps that make a new cluster of this node's store. A node whose store has failed may still be running,
     /// and only a start can be forced.
     /// - Parameter consequence: a clause that says what the forced start costs, if anything.

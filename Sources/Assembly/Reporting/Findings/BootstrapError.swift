@@ -19,7 +19,7 @@ package struct BootstrapError: Error, Sendable, CustomStringConvertible {
     /// The operation and the object, in lower case.
     package var message: String
     /// The problem and its remedy as typed values; nil if `message` is all there is.
-    private(set) var finding: Finding?
+    package private(set) var finding: Finding?
 
     /// Makes an error of the given kind.
     package init(_ code: Code, _ message: String) {

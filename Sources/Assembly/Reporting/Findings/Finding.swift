@@ -20,15 +20,6 @@ package struct Finding: Hashable, Sendable {
         self.init(kind, what, cause: cause, steps: [.manual(remedy)])
     }
 
-    /// Makes the finding for an error with which a start has failed, or would fail.
-    package init(startError error: any Error, start: RemedyStep) {
-        self =
-            (error as? BootstrapError)?.finding ?? Finding(.startRefused, "the node does not start", cause: "\(error)")
-        guard self.steps.isEmpty else { return }
-        self.steps = [start]
-        self.steps[0].text = "fix that, then \(start.words)"
-    }
-
     /// The steps as a sentence. It is derived from them, so that people and programs get the same advice.
     var remedy: String? { RemedyStep.sentence(self.steps) }
 
