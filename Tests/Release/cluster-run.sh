@@ -7,10 +7,10 @@ set -uo pipefail
 # shellcheck source=functions.sh
 . "$(dirname "$0")/functions.sh"
 become_machine "$@"
-M=$(realpath "$1") runs=${2:-200} D=$(mktemp -d) IMAGE=test.local/idle:1
-export M D IMAGE MARTLET_CLUSTERS_DIR=$D/clusters HOME=$D/home TMPDIR=$D/tmp KUBECACHEDIR=$D/cache
-trap 'rm -rf $D $D.harness' EXIT
-mkdir $D.harness $HOME $TMPDIR
+M=$(realpath "$1") runs=${2:-200} IMAGE=test.local/idle:1
+make_named_clusters_directory
+export M D IMAGE HOME=$D/home TMPDIR=$D/tmp
+mkdir $HOME $TMPDIR
 
 traces() {
     pgrep --list-name . | grep -vE ' (bash|grep|sort|diff)$' | sort

@@ -18,4 +18,13 @@ make_cluster_directory() {
     trap 'exit 130' INT TERM
 }
 
+# Sets D to a new directory for named clusters. When the script ends, the program $M removes them with it.
+make_named_clusters_directory() {
+    D=$(mktemp -d) && mkdir $D.harness || exit
+    TRIES_LOG=$D/tried.log
+    export MARTLET_CLUSTERS_DIR=$D/clusters KUBECACHEDIR=$D/cache
+    trap 'delete_named_clusters &> /dev/null; rm -rf $D $D.harness' EXIT
+}
+delete_named_clusters() { $M cluster list | awk 'NR > 1 { print $1 }' | xargs -rn 1 $M cluster delete --force; }
+
 must() { "$@" > $D/output 2>&1 || { echo "failed: $*"; tail -n 40 $D/output $TRIES_LOG; exit 1; }; }

@@ -2,16 +2,14 @@
 # A part of `make check NAME=upgrade`: takes named clusters of one and of two nodes from a former build to this one,
 # back, and forward again. They must keep their settings, the data of a claim, and the kept data of a deleted one.
 # Usage: upgrade-named.sh FORMER MARTLET, as root. Each program has its shim beside it.
-# shellcheck disable=SC2317 # `must` and the trap call the functions.
+# shellcheck disable=SC2317 # `must` calls the functions.
 set -uo pipefail
 # shellcheck source=functions.sh
 . "$(dirname "$0")/functions.sh"
 become_machine "$@"
-former=$(realpath "$1") M=$(realpath "$2") D=$(mktemp -d) IMAGE=test.local/idle:1
-export MARTLET_CLUSTERS_DIR=$D/clusters KUBECONFIG=$D/kubeconfig KUBECACHEDIR=$D/cache
-TRIES_LOG=$D/tried.log
-trap '$M cluster delete shop --force &> /dev/null; rm -rf $D $D.harness' EXIT
-mkdir $D.harness
+former=$(realpath "$1") M=$(realpath "$2") IMAGE=test.local/idle:1
+make_named_clusters_directory
+export KUBECONFIG=$D/kubeconfig
 add_uplink
 
 # use_claim NAME: runs a pod of that name with the claim of that name.

@@ -49,13 +49,18 @@ data_format() { $1 --version | grep -o 'data format [0-9]*'; }
 ingresses_work() { ask_ingresses | are_right_answers -; }
 # serves_step NODE: the last step's Ingress has no pods, which tells it from the default backend.
 serves_step() { curl -s -m 10 -o /dev/null -w '%{http_code}' -H "Host: step-$steps" "$(address_of $1)" | grep 503; }
+# restart_ingress NODE: the release notes' step for the way back to a build that runs HAProxy as another user.
+restart_ingress() {
+    local directory=$D/state/nodes/$1/ingress
+    rm -f $directory/inner-*.sock
+    pkill -f -- "haproxy .*$directory/"
+}
 step() {
     program=$1; shift
     for name; do
         local before=$(proxy_users)
-        # The release notes ask for this on the way back, since 9ba33f83 cannot replace another user's sockets.
-        [ $program != $former ] || rm -f $D/state/nodes/$name/ingress/inner-*.sock
         must at $name upgrade apply $program --timeout 3m
+        if [ $program = $former ] && [ -s $D/restarts ]; then must restart_ingress $name; fi
         writes_go_on
         must until_true everything_works
         must kubectl create service clusterip "step-$((++steps))" --tcp 80
