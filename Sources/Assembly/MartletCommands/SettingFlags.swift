@@ -142,7 +142,7 @@ private struct OtherNodeFlags: ParsableArguments {
 /// The flags that `up`, `init`, `join`, `restore`, `migrate` and `check` have in common.
 ///
 /// It shows the groups of the settings as its own. In a plain debug build, each level of nested groups makes the
-/// parser take four times as long, since it checks all declarations below each level again.
+/// parser several times slower, since it checks all declarations below each level again.
 struct NodeFlags: ParsableArguments, CustomReflectable {
     private static let othersKey = FlagKey(stringValue: "others")
 
