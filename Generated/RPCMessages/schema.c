@@ -30,10 +30,11 @@
 #include "kubelet/drahealth.pb-c.h"
 #include "kubelet/pluginregistration.pb-c.h"
 #include "kubelet/podresources.pb-c.h"
+#include "kubelet/pods.pb-c.h"
 #include "store/peer.pb-c.h"
 #include "ttrpc/ttrpc.pb-c.h"
 
-static const martlet_message messages[591];
+static const martlet_message messages[597];
 
 static const martlet_field f1[] = {  // martlet.cloud.v1.GetProviderInfoResponse
     {.number = 1, .type = PROTOBUF_C_TYPE_STRING, .name = "name"},
@@ -3499,149 +3500,170 @@ static const martlet_field f566[] = {  // v1.AllocatableResourcesResponse
 };
 static const uint16_t o566[] = {0, 1};
 
-static const martlet_field f567[] = {  // martlet.store.Entry
+static const martlet_field f568[] = {  // v1alpha1.ListPodsResponse
+    {.number = 1, .type = PROTOBUF_C_TYPE_BYTES, .name = "pods", .flags = MARTLET_REPEATED},
+};
+static const uint16_t o568[] = {0};
+
+static const martlet_field f569[] = {  // v1alpha1.GetPodRequest
+    {.number = 1, .type = PROTOBUF_C_TYPE_STRING, .name = "pod_uid"},
+};
+static const uint16_t o569[] = {0};
+
+static const martlet_field f570[] = {  // v1alpha1.GetPodResponse
+    {.number = 1, .type = PROTOBUF_C_TYPE_BYTES, .name = "pod"},
+};
+static const uint16_t o570[] = {0};
+
+static const martlet_field f572[] = {  // v1alpha1.WatchPodsEvent
+    {.number = 1, .type = PROTOBUF_C_TYPE_ENUM, .name = "type"},
+    {.number = 2, .type = PROTOBUF_C_TYPE_BYTES, .name = "pod"},
+};
+static const uint16_t o572[] = {0, 1};
+
+static const martlet_field f573[] = {  // martlet.store.Entry
     {.number = 1, .type = PROTOBUF_C_TYPE_UINT64, .name = "term"},
     {.number = 2, .type = PROTOBUF_C_TYPE_UINT64, .name = "index"},
     {.number = 3, .type = PROTOBUF_C_TYPE_UINT32, .name = "kind"},
     {.number = 4, .type = PROTOBUF_C_TYPE_BYTES, .name = "data"},
 };
-static const uint16_t o567[] = {0, 1, 2, 3};
+static const uint16_t o573[] = {0, 1, 2, 3};
 
-static const martlet_field f568[] = {  // martlet.store.VoteRequest
+static const martlet_field f574[] = {  // martlet.store.VoteRequest
     {.number = 1, .type = PROTOBUF_C_TYPE_UINT64, .name = "last_index"},
     {.number = 2, .type = PROTOBUF_C_TYPE_UINT64, .name = "last_term"},
     {.number = 3, .type = PROTOBUF_C_TYPE_BOOL, .name = "pre_vote"},
     {.number = 4, .type = PROTOBUF_C_TYPE_BOOL, .name = "transfer"},
 };
-static const uint16_t o568[] = {0, 1, 2, 3};
+static const uint16_t o574[] = {0, 1, 2, 3};
 
-static const martlet_field f569[] = {  // martlet.store.VoteResponse
+static const martlet_field f575[] = {  // martlet.store.VoteResponse
     {.number = 1, .type = PROTOBUF_C_TYPE_BOOL, .name = "granted"},
     {.number = 2, .type = PROTOBUF_C_TYPE_BOOL, .name = "pre_vote"},
 };
-static const uint16_t o569[] = {0, 1};
+static const uint16_t o575[] = {0, 1};
 
-static const martlet_field f570[] = {  // martlet.store.Append
+static const martlet_field f576[] = {  // martlet.store.Append
     {.number = 1, .type = PROTOBUF_C_TYPE_UINT64, .name = "previous_index"},
     {.number = 2, .type = PROTOBUF_C_TYPE_UINT64, .name = "previous_term"},
-    {.number = 3, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "entries", .flags = MARTLET_REPEATED, .message = &messages[567]},
+    {.number = 3, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "entries", .flags = MARTLET_REPEATED, .message = &messages[573]},
     {.number = 4, .type = PROTOBUF_C_TYPE_UINT64, .name = "commit_index"},
 };
-static const uint16_t o570[] = {0, 1, 2, 3};
+static const uint16_t o576[] = {0, 1, 2, 3};
 
-static const martlet_field f571[] = {  // martlet.store.AppendAccepted
+static const martlet_field f577[] = {  // martlet.store.AppendAccepted
     {.number = 1, .type = PROTOBUF_C_TYPE_UINT64, .name = "match_index"},
 };
-static const uint16_t o571[] = {0};
+static const uint16_t o577[] = {0};
 
-static const martlet_field f572[] = {  // martlet.store.AppendRejected
+static const martlet_field f578[] = {  // martlet.store.AppendRejected
     {.number = 1, .type = PROTOBUF_C_TYPE_UINT64, .name = "previous_index"},
     {.number = 2, .type = PROTOBUF_C_TYPE_UINT64, .name = "hint_index"},
 };
-static const uint16_t o572[] = {0, 1};
+static const uint16_t o578[] = {0, 1};
 
-static const martlet_field f573[] = {  // martlet.store.Heartbeat
+static const martlet_field f579[] = {  // martlet.store.Heartbeat
     {.number = 1, .type = PROTOBUF_C_TYPE_UINT64, .name = "commit_index"},
     {.number = 2, .type = PROTOBUF_C_TYPE_UINT64, .name = "round"},
 };
-static const uint16_t o573[] = {0, 1};
+static const uint16_t o579[] = {0, 1};
 
-static const martlet_field f574[] = {  // martlet.store.HeartbeatResponse
+static const martlet_field f580[] = {  // martlet.store.HeartbeatResponse
     {.number = 1, .type = PROTOBUF_C_TYPE_UINT64, .name = "round"},
 };
-static const uint16_t o574[] = {0};
+static const uint16_t o580[] = {0};
 
-static const martlet_field f575[] = {  // martlet.store.Proposal
+static const martlet_field f581[] = {  // martlet.store.Proposal
     {.number = 1, .type = PROTOBUF_C_TYPE_BYTES, .name = "data", .flags = MARTLET_REPEATED},
 };
-static const uint16_t o575[] = {0};
+static const uint16_t o581[] = {0};
 
-static const martlet_field f576[] = {  // martlet.store.ReadRequest
+static const martlet_field f582[] = {  // martlet.store.ReadRequest
     {.number = 1, .type = PROTOBUF_C_TYPE_UINT64, .name = "id"},
 };
-static const uint16_t o576[] = {0};
+static const uint16_t o582[] = {0};
 
-static const martlet_field f577[] = {  // martlet.store.ReadResponse
+static const martlet_field f583[] = {  // martlet.store.ReadResponse
     {.number = 1, .type = PROTOBUF_C_TYPE_UINT64, .name = "id"},
     {.number = 2, .type = PROTOBUF_C_TYPE_UINT64, .name = "index"},
 };
-static const uint16_t o577[] = {0, 1};
+static const uint16_t o583[] = {0, 1};
 
-static const martlet_field f578[] = {  // martlet.store.Snapshot
+static const martlet_field f584[] = {  // martlet.store.Snapshot
     {.number = 1, .type = PROTOBUF_C_TYPE_UINT64, .name = "index"},
     {.number = 2, .type = PROTOBUF_C_TYPE_UINT64, .name = "term"},
     {.number = 3, .type = PROTOBUF_C_TYPE_BYTES, .name = "membership"},
 };
-static const uint16_t o578[] = {0, 1, 2};
+static const uint16_t o584[] = {0, 1, 2};
 
-static const martlet_field f580[] = {  // martlet.store.RaftMessage
+static const martlet_field f586[] = {  // martlet.store.RaftMessage
     {.number = 1, .type = PROTOBUF_C_TYPE_UINT64, .name = "from"},
     {.number = 2, .type = PROTOBUF_C_TYPE_UINT64, .name = "to"},
     {.number = 3, .type = PROTOBUF_C_TYPE_UINT64, .name = "term"},
-    {.number = 4, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "vote_request", .flags = MARTLET_POINTER, .oneof = 1, .message = &messages[568]},
-    {.number = 5, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "vote_response", .flags = MARTLET_POINTER, .oneof = 1, .message = &messages[569]},
-    {.number = 6, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "append", .flags = MARTLET_POINTER, .oneof = 1, .message = &messages[570]},
-    {.number = 7, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "append_accepted", .flags = MARTLET_POINTER, .oneof = 1, .message = &messages[571]},
-    {.number = 8, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "append_rejected", .flags = MARTLET_POINTER, .oneof = 1, .message = &messages[572]},
-    {.number = 9, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "heartbeat", .flags = MARTLET_POINTER, .oneof = 1, .message = &messages[573]},
-    {.number = 10, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "heartbeat_response", .flags = MARTLET_POINTER, .oneof = 1, .message = &messages[574]},
-    {.number = 11, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "proposal", .flags = MARTLET_POINTER, .oneof = 1, .message = &messages[575]},
-    {.number = 12, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "read_request", .flags = MARTLET_POINTER, .oneof = 1, .message = &messages[576]},
-    {.number = 13, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "read_response", .flags = MARTLET_POINTER, .oneof = 1, .message = &messages[577]},
-    {.number = 14, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "snapshot", .flags = MARTLET_POINTER, .oneof = 1, .message = &messages[578]},
-    {.number = 15, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "timeout_now", .flags = MARTLET_POINTER, .oneof = 1, .message = &messages[579]},
+    {.number = 4, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "vote_request", .flags = MARTLET_POINTER, .oneof = 1, .message = &messages[574]},
+    {.number = 5, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "vote_response", .flags = MARTLET_POINTER, .oneof = 1, .message = &messages[575]},
+    {.number = 6, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "append", .flags = MARTLET_POINTER, .oneof = 1, .message = &messages[576]},
+    {.number = 7, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "append_accepted", .flags = MARTLET_POINTER, .oneof = 1, .message = &messages[577]},
+    {.number = 8, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "append_rejected", .flags = MARTLET_POINTER, .oneof = 1, .message = &messages[578]},
+    {.number = 9, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "heartbeat", .flags = MARTLET_POINTER, .oneof = 1, .message = &messages[579]},
+    {.number = 10, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "heartbeat_response", .flags = MARTLET_POINTER, .oneof = 1, .message = &messages[580]},
+    {.number = 11, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "proposal", .flags = MARTLET_POINTER, .oneof = 1, .message = &messages[581]},
+    {.number = 12, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "read_request", .flags = MARTLET_POINTER, .oneof = 1, .message = &messages[582]},
+    {.number = 13, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "read_response", .flags = MARTLET_POINTER, .oneof = 1, .message = &messages[583]},
+    {.number = 14, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "snapshot", .flags = MARTLET_POINTER, .oneof = 1, .message = &messages[584]},
+    {.number = 15, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "timeout_now", .flags = MARTLET_POINTER, .oneof = 1, .message = &messages[585]},
 };
-static const uint16_t o580[] = {0, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14};
+static const uint16_t o586[] = {0, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14};
 
-static const martlet_field f581[] = {  // martlet.store.RaftBatch
-    {.number = 1, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "messages", .flags = MARTLET_REPEATED, .message = &messages[580]},
+static const martlet_field f587[] = {  // martlet.store.RaftBatch
+    {.number = 1, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "messages", .flags = MARTLET_REPEATED, .message = &messages[586]},
 };
-static const uint16_t o581[] = {0};
+static const uint16_t o587[] = {0};
 
-static const martlet_field f583[] = {  // martlet.store.SnapshotChunk
-    {.number = 1, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "announcement", .message = &messages[580]},
+static const martlet_field f589[] = {  // martlet.store.SnapshotChunk
+    {.number = 1, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "announcement", .message = &messages[586]},
     {.number = 2, .type = PROTOBUF_C_TYPE_BYTES, .name = "data"},
     {.number = 3, .type = PROTOBUF_C_TYPE_UINT32, .name = "checksum"},
 };
-static const uint16_t o583[] = {0, 1, 2};
+static const uint16_t o589[] = {0, 1, 2};
 
-static const martlet_field f585[] = {  // martlet.store.LeaseRenewal
+static const martlet_field f591[] = {  // martlet.store.LeaseRenewal
     {.number = 1, .type = PROTOBUF_C_TYPE_INT64, .name = "id"},
 };
-static const uint16_t o585[] = {0};
+static const uint16_t o591[] = {0};
 
-static const martlet_field f586[] = {  // martlet.store.LeaseRemainder
+static const martlet_field f592[] = {  // martlet.store.LeaseRemainder
     {.number = 1, .type = PROTOBUF_C_TYPE_INT64, .name = "ttl"},
 };
-static const uint16_t o586[] = {0};
+static const uint16_t o592[] = {0};
 
-static const martlet_field f587[] = {  // ttrpc.Request
+static const martlet_field f593[] = {  // ttrpc.Request
     {.number = 1, .type = PROTOBUF_C_TYPE_STRING, .name = "service"},
     {.number = 2, .type = PROTOBUF_C_TYPE_STRING, .name = "method"},
     {.number = 3, .type = PROTOBUF_C_TYPE_BYTES, .name = "payload"},
     {.number = 4, .type = PROTOBUF_C_TYPE_INT64, .name = "timeout_nano"},
-    {.number = 5, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "metadata", .flags = MARTLET_REPEATED, .message = &messages[590]},
+    {.number = 5, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "metadata", .flags = MARTLET_REPEATED, .message = &messages[596]},
 };
-static const uint16_t o587[] = {0, 1, 2, 3, 4};
+static const uint16_t o593[] = {0, 1, 2, 3, 4};
 
-static const martlet_field f588[] = {  // ttrpc.Response
+static const martlet_field f594[] = {  // ttrpc.Response
     {.number = 1, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "status", .message = &messages[507]},
     {.number = 2, .type = PROTOBUF_C_TYPE_BYTES, .name = "payload"},
 };
-static const uint16_t o588[] = {0, 1};
+static const uint16_t o594[] = {0, 1};
 
-static const martlet_field f589[] = {  // ttrpc.StringList
+static const martlet_field f595[] = {  // ttrpc.StringList
     {.number = 1, .type = PROTOBUF_C_TYPE_STRING, .name = "list", .flags = MARTLET_REPEATED},
 };
-static const uint16_t o589[] = {0};
+static const uint16_t o595[] = {0};
 
-static const martlet_field f590[] = {  // ttrpc.KeyValue
+static const martlet_field f596[] = {  // ttrpc.KeyValue
     {.number = 1, .type = PROTOBUF_C_TYPE_STRING, .name = "key"},
     {.number = 2, .type = PROTOBUF_C_TYPE_STRING, .name = "value"},
 };
-static const uint16_t o590[] = {0, 1};
+static const uint16_t o596[] = {0, 1};
 
-static const martlet_message messages[591] = {
+static const martlet_message messages[597] = {
     {.name = "martlet.cloud.v1.GetProviderInfoRequest", .short_name = "GetProviderInfoRequest", .descriptor = &martlet__cloud__v1__get_provider_info_request__descriptor},
     {.name = "martlet.cloud.v1.GetProviderInfoResponse", .short_name = "GetProviderInfoResponse", .descriptor = &martlet__cloud__v1__get_provider_info_response__descriptor, .fields = f1, .json_order = o1, .field_count = 4},
     {.name = "martlet.cloud.v1.NodeAddress", .short_name = "NodeAddress", .descriptor = &martlet__cloud__v1__node_address__descriptor, .fields = f2, .json_order = o2, .field_count = 2},
@@ -4209,31 +4231,37 @@ static const martlet_message messages[591] = {
     {.name = "v1.GetPodResourcesResponse", .short_name = "GetPodResourcesResponse", .descriptor = &v1__get_pod_resources_response__descriptor, .fields = f564, .json_order = o564, .field_count = 1},
     {.name = "v1.AllocatableResourcesRequest", .short_name = "AllocatableResourcesRequest", .descriptor = &v1__allocatable_resources_request__descriptor},
     {.name = "v1.AllocatableResourcesResponse", .short_name = "AllocatableResourcesResponse", .descriptor = &v1__allocatable_resources_response__descriptor, .fields = f566, .json_order = o566, .field_count = 2},
-    {.name = "martlet.store.Entry", .short_name = "Entry", .descriptor = &martlet__store__entry__descriptor, .fields = f567, .json_order = o567, .field_count = 4},
-    {.name = "martlet.store.VoteRequest", .short_name = "VoteRequest", .descriptor = &martlet__store__vote_request__descriptor, .fields = f568, .json_order = o568, .field_count = 4},
-    {.name = "martlet.store.VoteResponse", .short_name = "VoteResponse", .descriptor = &martlet__store__vote_response__descriptor, .fields = f569, .json_order = o569, .field_count = 2},
-    {.name = "martlet.store.Append", .short_name = "Append", .descriptor = &martlet__store__append__descriptor, .fields = f570, .json_order = o570, .field_count = 4},
-    {.name = "martlet.store.AppendAccepted", .short_name = "AppendAccepted", .descriptor = &martlet__store__append_accepted__descriptor, .fields = f571, .json_order = o571, .field_count = 1},
-    {.name = "martlet.store.AppendRejected", .short_name = "AppendRejected", .descriptor = &martlet__store__append_rejected__descriptor, .fields = f572, .json_order = o572, .field_count = 2},
-    {.name = "martlet.store.Heartbeat", .short_name = "Heartbeat", .descriptor = &martlet__store__heartbeat__descriptor, .fields = f573, .json_order = o573, .field_count = 2},
-    {.name = "martlet.store.HeartbeatResponse", .short_name = "HeartbeatResponse", .descriptor = &martlet__store__heartbeat_response__descriptor, .fields = f574, .json_order = o574, .field_count = 1},
-    {.name = "martlet.store.Proposal", .short_name = "Proposal", .descriptor = &martlet__store__proposal__descriptor, .fields = f575, .json_order = o575, .field_count = 1},
-    {.name = "martlet.store.ReadRequest", .short_name = "ReadRequest", .descriptor = &martlet__store__read_request__descriptor, .fields = f576, .json_order = o576, .field_count = 1},
-    {.name = "martlet.store.ReadResponse", .short_name = "ReadResponse", .descriptor = &martlet__store__read_response__descriptor, .fields = f577, .json_order = o577, .field_count = 2},
-    {.name = "martlet.store.Snapshot", .short_name = "Snapshot", .descriptor = &martlet__store__snapshot__descriptor, .fields = f578, .json_order = o578, .field_count = 3},
+    {.name = "v1alpha1.ListPodsRequest", .short_name = "ListPodsRequest", .descriptor = &v1alpha1__list_pods_request__descriptor},
+    {.name = "v1alpha1.ListPodsResponse", .short_name = "ListPodsResponse", .descriptor = &v1alpha1__list_pods_response__descriptor, .fields = f568, .json_order = o568, .field_count = 1},
+    {.name = "v1alpha1.GetPodRequest", .short_name = "GetPodRequest", .descriptor = &v1alpha1__get_pod_request__descriptor, .fields = f569, .json_order = o569, .field_count = 1},
+    {.name = "v1alpha1.GetPodResponse", .short_name = "GetPodResponse", .descriptor = &v1alpha1__get_pod_response__descriptor, .fields = f570, .json_order = o570, .field_count = 1},
+    {.name = "v1alpha1.WatchPodsRequest", .short_name = "WatchPodsRequest", .descriptor = &v1alpha1__watch_pods_request__descriptor},
+    {.name = "v1alpha1.WatchPodsEvent", .short_name = "WatchPodsEvent", .descriptor = &v1alpha1__watch_pods_event__descriptor, .fields = f572, .json_order = o572, .field_count = 2},
+    {.name = "martlet.store.Entry", .short_name = "Entry", .descriptor = &martlet__store__entry__descriptor, .fields = f573, .json_order = o573, .field_count = 4},
+    {.name = "martlet.store.VoteRequest", .short_name = "VoteRequest", .descriptor = &martlet__store__vote_request__descriptor, .fields = f574, .json_order = o574, .field_count = 4},
+    {.name = "martlet.store.VoteResponse", .short_name = "VoteResponse", .descriptor = &martlet__store__vote_response__descriptor, .fields = f575, .json_order = o575, .field_count = 2},
+    {.name = "martlet.store.Append", .short_name = "Append", .descriptor = &martlet__store__append__descriptor, .fields = f576, .json_order = o576, .field_count = 4},
+    {.name = "martlet.store.AppendAccepted", .short_name = "AppendAccepted", .descriptor = &martlet__store__append_accepted__descriptor, .fields = f577, .json_order = o577, .field_count = 1},
+    {.name = "martlet.store.AppendRejected", .short_name = "AppendRejected", .descriptor = &martlet__store__append_rejected__descriptor, .fields = f578, .json_order = o578, .field_count = 2},
+    {.name = "martlet.store.Heartbeat", .short_name = "Heartbeat", .descriptor = &martlet__store__heartbeat__descriptor, .fields = f579, .json_order = o579, .field_count = 2},
+    {.name = "martlet.store.HeartbeatResponse", .short_name = "HeartbeatResponse", .descriptor = &martlet__store__heartbeat_response__descriptor, .fields = f580, .json_order = o580, .field_count = 1},
+    {.name = "martlet.store.Proposal", .short_name = "Proposal", .descriptor = &martlet__store__proposal__descriptor, .fields = f581, .json_order = o581, .field_count = 1},
+    {.name = "martlet.store.ReadRequest", .short_name = "ReadRequest", .descriptor = &martlet__store__read_request__descriptor, .fields = f582, .json_order = o582, .field_count = 1},
+    {.name = "martlet.store.ReadResponse", .short_name = "ReadResponse", .descriptor = &martlet__store__read_response__descriptor, .fields = f583, .json_order = o583, .field_count = 2},
+    {.name = "martlet.store.Snapshot", .short_name = "Snapshot", .descriptor = &martlet__store__snapshot__descriptor, .fields = f584, .json_order = o584, .field_count = 3},
     {.name = "martlet.store.TimeoutNow", .short_name = "TimeoutNow", .descriptor = &martlet__store__timeout_now__descriptor},
-    {.name = "martlet.store.RaftMessage", .short_name = "RaftMessage", .descriptor = &martlet__store__raft_message__descriptor, .fields = f580, .json_order = o580, .field_count = 15},
-    {.name = "martlet.store.RaftBatch", .short_name = "RaftBatch", .descriptor = &martlet__store__raft_batch__descriptor, .fields = f581, .json_order = o581, .field_count = 1},
+    {.name = "martlet.store.RaftMessage", .short_name = "RaftMessage", .descriptor = &martlet__store__raft_message__descriptor, .fields = f586, .json_order = o586, .field_count = 15},
+    {.name = "martlet.store.RaftBatch", .short_name = "RaftBatch", .descriptor = &martlet__store__raft_batch__descriptor, .fields = f587, .json_order = o587, .field_count = 1},
     {.name = "martlet.store.RaftAnswer", .short_name = "RaftAnswer", .descriptor = &martlet__store__raft_answer__descriptor},
-    {.name = "martlet.store.SnapshotChunk", .short_name = "SnapshotChunk", .descriptor = &martlet__store__snapshot_chunk__descriptor, .fields = f583, .json_order = o583, .field_count = 3},
+    {.name = "martlet.store.SnapshotChunk", .short_name = "SnapshotChunk", .descriptor = &martlet__store__snapshot_chunk__descriptor, .fields = f589, .json_order = o589, .field_count = 3},
     {.name = "martlet.store.SnapshotAnswer", .short_name = "SnapshotAnswer", .descriptor = &martlet__store__snapshot_answer__descriptor},
-    {.name = "martlet.store.LeaseRenewal", .short_name = "LeaseRenewal", .descriptor = &martlet__store__lease_renewal__descriptor, .fields = f585, .json_order = o585, .field_count = 1},
-    {.name = "martlet.store.LeaseRemainder", .short_name = "LeaseRemainder", .descriptor = &martlet__store__lease_remainder__descriptor, .fields = f586, .json_order = o586, .field_count = 1},
-    {.name = "ttrpc.Request", .short_name = "Request", .descriptor = &ttrpc__request__descriptor, .fields = f587, .json_order = o587, .field_count = 5},
-    {.name = "ttrpc.Response", .short_name = "Response", .descriptor = &ttrpc__response__descriptor, .fields = f588, .json_order = o588, .field_count = 2},
-    {.name = "ttrpc.StringList", .short_name = "StringList", .descriptor = &ttrpc__string_list__descriptor, .fields = f589, .json_order = o589, .field_count = 1},
-    {.name = "ttrpc.KeyValue", .short_name = "KeyValue", .descriptor = &ttrpc__key_value__descriptor, .fields = f590, .json_order = o590, .field_count = 2},
+    {.name = "martlet.store.LeaseRenewal", .short_name = "LeaseRenewal", .descriptor = &martlet__store__lease_renewal__descriptor, .fields = f591, .json_order = o591, .field_count = 1},
+    {.name = "martlet.store.LeaseRemainder", .short_name = "LeaseRemainder", .descriptor = &martlet__store__lease_remainder__descriptor, .fields = f592, .json_order = o592, .field_count = 1},
+    {.name = "ttrpc.Request", .short_name = "Request", .descriptor = &ttrpc__request__descriptor, .fields = f593, .json_order = o593, .field_count = 5},
+    {.name = "ttrpc.Response", .short_name = "Response", .descriptor = &ttrpc__response__descriptor, .fields = f594, .json_order = o594, .field_count = 2},
+    {.name = "ttrpc.StringList", .short_name = "StringList", .descriptor = &ttrpc__string_list__descriptor, .fields = f595, .json_order = o595, .field_count = 1},
+    {.name = "ttrpc.KeyValue", .short_name = "KeyValue", .descriptor = &ttrpc__key_value__descriptor, .fields = f596, .json_order = o596, .field_count = 2},
 };
 
 const void *martlet_rpc_message_at(uint32_t index) { return &messages[index]; }
-uint32_t martlet_rpc_message_count(void) { return 591; }
+uint32_t martlet_rpc_message_count(void) { return 597; }

@@ -17,6 +17,8 @@ TRAITS = (
     "x-kubernetes-list-map-keys", "x-kubernetes-map-type",
 )  # fmt: skip
 METHODS = ("get", "post", "put", "patch", "delete")
+# The protos need a message for a list that is the value of a map.
+LISTS = (".ExtraValue", ".AttestationValue")
 RESOURCE_PATH = re.compile(r"/(?:api|apis/(?P<group>[^/]+))/(?P<version>v[^/]+)/(?!watch/)(?P<rest>.+)")
 
 
@@ -66,8 +68,7 @@ def short(name):
 
 def type_of(field):
     if "$ref" in field:
-        # The protos need a message for a list that is the value of a map.
-        return "[]string" if name_of(field).endswith(".ExtraValue") else short(name_of(field))
+        return "[]string" if name_of(field).endswith(LISTS) else short(name_of(field))
     if "items" in field:
         return f"[]{type_of(field['items'])}"
     if "additionalProperties" in field:

@@ -16,7 +16,7 @@ extension APIDiscoveryV2 {
 
     /// k8s.io.api.apidiscovery.v2.APIGroupDiscovery
     package struct APIGroupDiscovery: TypedMessage, FieldValue {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 99) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 100) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The object's name, namespace, labels, annotations and what the server keeps about it.
@@ -34,7 +34,7 @@ extension APIDiscoveryV2 {
     ///
     /// k8s.io.api.apidiscovery.v2.APIGroupDiscoveryList
     package struct APIGroupDiscoveryList: TypedMessage, FieldValue {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 100) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 101) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The version of the list, and where a further page of it begins.
@@ -51,7 +51,7 @@ extension APIDiscoveryV2 {
 
     /// k8s.io.api.apidiscovery.v2.APIResourceDiscovery
     package struct APIResourceDiscovery: TypedMessage, FieldValue {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 101) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 102) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var resource: String {
@@ -90,7 +90,7 @@ extension APIDiscoveryV2 {
 
     /// k8s.io.api.apidiscovery.v2.APISubresourceDiscovery
     package struct APISubresourceDiscovery: TypedMessage, FieldValue {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 102) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 103) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var subresource: String {
@@ -113,7 +113,7 @@ extension APIDiscoveryV2 {
 
     /// k8s.io.api.apidiscovery.v2.APIVersionDiscovery
     package struct APIVersionDiscovery: TypedMessage, FieldValue {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 103) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 104) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var version: String {

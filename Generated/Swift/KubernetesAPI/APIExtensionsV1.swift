@@ -58,7 +58,7 @@ extension APIExtensionsV1 {
 
     /// k8s.io.apiextensions_apiserver.pkg.apis.apiextensions.v1.ConversionRequest
     package struct ConversionRequest: TypedMessage, FieldValue {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 104) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 105) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var uid: String {
@@ -77,7 +77,7 @@ extension APIExtensionsV1 {
 
     /// k8s.io.apiextensions_apiserver.pkg.apis.apiextensions.v1.ConversionResponse
     package struct ConversionResponse: TypedMessage, FieldValue {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 105) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 106) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var uid: String {
@@ -96,7 +96,7 @@ extension APIExtensionsV1 {
 
     /// k8s.io.apiextensions_apiserver.pkg.apis.apiextensions.v1.ConversionReview
     package struct ConversionReview: TypedMessage, FieldValue {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 106) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 107) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var request: APIExtensionsV1.ConversionRequest? {
@@ -113,7 +113,7 @@ extension APIExtensionsV1 {
     ///
     /// k8s.io.apiextensions_apiserver.pkg.apis.apiextensions.v1.CustomResourceColumnDefinition
     public struct CustomResourceColumnDefinition: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 107) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 108) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -169,7 +169,7 @@ extension APIExtensionsV1 {
     ///
     /// k8s.io.apiextensions_apiserver.pkg.apis.apiextensions.v1.CustomResourceConversion
     public struct CustomResourceConversion: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 108) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 109) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -197,7 +197,7 @@ extension APIExtensionsV1 {
     ///
     /// k8s.io.apiextensions_apiserver.pkg.apis.apiextensions.v1.CustomResourceDefinition
     public struct CustomResourceDefinition: BuiltInObject, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 109) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 110) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -232,7 +232,7 @@ extension APIExtensionsV1 {
     ///
     /// k8s.io.apiextensions_apiserver.pkg.apis.apiextensions.v1.CustomResourceDefinitionCondition
     public struct CustomResourceDefinitionCondition: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 110) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 111) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -288,7 +288,7 @@ extension APIExtensionsV1 {
     ///
     /// k8s.io.apiextensions_apiserver.pkg.apis.apiextensions.v1.CustomResourceDefinitionList
     package struct CustomResourceDefinitionList: TypedMessage, FieldValue {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 111) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 112) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The version of the list, and where a further page of it begins.
@@ -307,7 +307,7 @@ extension APIExtensionsV1 {
     ///
     /// k8s.io.apiextensions_apiserver.pkg.apis.apiextensions.v1.CustomResourceDefinitionNames
     public struct CustomResourceDefinitionNames: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 112) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 113) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -363,7 +363,7 @@ extension APIExtensionsV1 {
     ///
     /// k8s.io.apiextensions_apiserver.pkg.apis.apiextensions.v1.CustomResourceDefinitionSpec
     public struct CustomResourceDefinitionSpec: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 113) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 114) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -419,7 +419,7 @@ extension APIExtensionsV1 {
     ///
     /// k8s.io.apiextensions_apiserver.pkg.apis.apiextensions.v1.CustomResourceDefinitionStatus
     public struct CustomResourceDefinitionStatus: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 114) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 115) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -461,7 +461,7 @@ extension APIExtensionsV1 {
     ///
     /// k8s.io.apiextensions_apiserver.pkg.apis.apiextensions.v1.CustomResourceDefinitionVersion
     public struct CustomResourceDefinitionVersion: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 115) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 116) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -538,7 +538,7 @@ extension APIExtensionsV1 {
     ///
     /// k8s.io.apiextensions_apiserver.pkg.apis.apiextensions.v1.CustomResourceSubresourceScale
     public struct CustomResourceSubresourceScale: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 116) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 117) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -573,7 +573,7 @@ extension APIExtensionsV1 {
     ///
     /// k8s.io.apiextensions_apiserver.pkg.apis.apiextensions.v1.CustomResourceSubresourceStatus
     public struct CustomResourceSubresourceStatus: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 117) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 118) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
     }
@@ -582,7 +582,7 @@ extension APIExtensionsV1 {
     ///
     /// k8s.io.apiextensions_apiserver.pkg.apis.apiextensions.v1.CustomResourceSubresources
     public struct CustomResourceSubresources: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 118) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 119) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -610,7 +610,7 @@ extension APIExtensionsV1 {
     ///
     /// k8s.io.apiextensions_apiserver.pkg.apis.apiextensions.v1.CustomResourceValidation
     public struct CustomResourceValidation: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 119) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 120) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -631,7 +631,7 @@ extension APIExtensionsV1 {
     ///
     /// k8s.io.apiextensions_apiserver.pkg.apis.apiextensions.v1.ExternalDocumentation
     public struct ExternalDocumentation: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 120) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 121) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -659,7 +659,7 @@ extension APIExtensionsV1 {
     ///
     /// k8s.io.apiextensions_apiserver.pkg.apis.apiextensions.v1.JSON
     public struct JSON: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 121) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 122) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -680,7 +680,7 @@ extension APIExtensionsV1 {
     ///
     /// k8s.io.apiextensions_apiserver.pkg.apis.apiextensions.v1.JSONSchemaProps
     public struct JSONSchemaProps: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 122) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 123) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -1002,7 +1002,7 @@ extension APIExtensionsV1 {
     ///
     /// k8s.io.apiextensions_apiserver.pkg.apis.apiextensions.v1.JSONSchemaPropsOrArray
     public struct JSONSchemaPropsOrArray: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 123) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 124) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -1030,7 +1030,7 @@ extension APIExtensionsV1 {
     ///
     /// k8s.io.apiextensions_apiserver.pkg.apis.apiextensions.v1.JSONSchemaPropsOrBool
     public struct JSONSchemaPropsOrBool: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 124) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 125) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -1058,7 +1058,7 @@ extension APIExtensionsV1 {
     ///
     /// k8s.io.apiextensions_apiserver.pkg.apis.apiextensions.v1.JSONSchemaPropsOrStringArray
     public struct JSONSchemaPropsOrStringArray: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 125) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 126) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -1086,7 +1086,7 @@ extension APIExtensionsV1 {
     ///
     /// k8s.io.apiextensions_apiserver.pkg.apis.apiextensions.v1.SelectableField
     public struct SelectableField: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 126) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 127) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -1107,7 +1107,7 @@ extension APIExtensionsV1 {
     ///
     /// k8s.io.apiextensions_apiserver.pkg.apis.apiextensions.v1.ServiceReference
     public struct ServiceReference: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 127) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 128) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -1149,7 +1149,7 @@ extension APIExtensionsV1 {
     ///
     /// k8s.io.apiextensions_apiserver.pkg.apis.apiextensions.v1.ValidationRule
     public struct ValidationRule: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 128) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 129) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -1206,7 +1206,7 @@ extension APIExtensionsV1 {
     ///
     /// k8s.io.apiextensions_apiserver.pkg.apis.apiextensions.v1.WebhookClientConfig
     public struct WebhookClientConfig: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 129) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 130) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -1241,7 +1241,7 @@ extension APIExtensionsV1 {
     ///
     /// k8s.io.apiextensions_apiserver.pkg.apis.apiextensions.v1.WebhookConversion
     public struct WebhookConversion: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 130) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 131) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.

@@ -16,7 +16,7 @@ extension APIRegistrationV1 {
     ///
     /// k8s.io.kube_aggregator.pkg.apis.apiregistration.v1.APIService
     public struct APIService: BuiltInObject, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 131) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 132) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -51,7 +51,7 @@ extension APIRegistrationV1 {
     ///
     /// k8s.io.kube_aggregator.pkg.apis.apiregistration.v1.APIServiceCondition
     public struct APIServiceCondition: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 132) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 133) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -100,7 +100,7 @@ extension APIRegistrationV1 {
     ///
     /// k8s.io.kube_aggregator.pkg.apis.apiregistration.v1.APIServiceList
     package struct APIServiceList: TypedMessage, FieldValue {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 133) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 134) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The version of the list, and where a further page of it begins.
@@ -119,7 +119,7 @@ extension APIRegistrationV1 {
     ///
     /// k8s.io.kube_aggregator.pkg.apis.apiregistration.v1.APIServiceSpec
     public struct APIServiceSpec: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 134) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 135) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -182,7 +182,7 @@ extension APIRegistrationV1 {
     ///
     /// k8s.io.kube_aggregator.pkg.apis.apiregistration.v1.APIServiceStatus
     public struct APIServiceStatus: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 135) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 136) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -203,7 +203,7 @@ extension APIRegistrationV1 {
     ///
     /// k8s.io.kube_aggregator.pkg.apis.apiregistration.v1.ServiceReference
     public struct ServiceReference: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 136) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 137) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.

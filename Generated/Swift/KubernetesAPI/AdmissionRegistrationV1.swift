@@ -113,7 +113,7 @@ extension AdmissionRegistrationV1 {
     ///
     /// k8s.io.api.admissionregistration.v1.ApplyConfiguration
     public struct ApplyConfiguration: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 63) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 64) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -135,7 +135,7 @@ extension AdmissionRegistrationV1 {
     ///
     /// k8s.io.api.admissionregistration.v1.AuditAnnotation
     public struct AuditAnnotation: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 64) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 65) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -163,7 +163,7 @@ extension AdmissionRegistrationV1 {
     ///
     /// k8s.io.api.admissionregistration.v1.ExpressionWarning
     public struct ExpressionWarning: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 65) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 66) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -191,7 +191,7 @@ extension AdmissionRegistrationV1 {
     ///
     /// k8s.io.api.admissionregistration.v1.JSONPatch
     public struct JSONPatch: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 66) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 67) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -213,7 +213,7 @@ extension AdmissionRegistrationV1 {
     ///
     /// k8s.io.api.admissionregistration.v1.MatchCondition
     public struct MatchCondition: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 67) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 68) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -241,7 +241,7 @@ extension AdmissionRegistrationV1 {
     ///
     /// k8s.io.api.admissionregistration.v1.MatchResources
     public struct MatchResources: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 68) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 69) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -290,7 +290,7 @@ extension AdmissionRegistrationV1 {
     ///
     /// k8s.io.api.admissionregistration.v1.MutatingAdmissionPolicy
     public struct MutatingAdmissionPolicy: BuiltInObject, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 69) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 70) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -318,7 +318,7 @@ extension AdmissionRegistrationV1 {
     ///
     /// k8s.io.api.admissionregistration.v1.MutatingAdmissionPolicyBinding
     public struct MutatingAdmissionPolicyBinding: BuiltInObject, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 70) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 71) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -346,7 +346,7 @@ extension AdmissionRegistrationV1 {
     ///
     /// k8s.io.api.admissionregistration.v1.MutatingAdmissionPolicyBindingList
     package struct MutatingAdmissionPolicyBindingList: TypedMessage, FieldValue {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 71) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 72) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The version of the list, and where a further page of it begins.
@@ -365,7 +365,7 @@ extension AdmissionRegistrationV1 {
     ///
     /// k8s.io.api.admissionregistration.v1.MutatingAdmissionPolicyBindingSpec
     public struct MutatingAdmissionPolicyBindingSpec: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 72) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 73) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -400,7 +400,7 @@ extension AdmissionRegistrationV1 {
     ///
     /// k8s.io.api.admissionregistration.v1.MutatingAdmissionPolicyList
     package struct MutatingAdmissionPolicyList: TypedMessage, FieldValue {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 73) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 74) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The version of the list, and where a further page of it begins.
@@ -419,7 +419,7 @@ extension AdmissionRegistrationV1 {
     ///
     /// k8s.io.api.admissionregistration.v1.MutatingAdmissionPolicySpec
     public struct MutatingAdmissionPolicySpec: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 74) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 75) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -483,7 +483,7 @@ extension AdmissionRegistrationV1 {
     ///
     /// k8s.io.api.admissionregistration.v1.MutatingWebhook
     public struct MutatingWebhook: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 75) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 76) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -581,7 +581,7 @@ extension AdmissionRegistrationV1 {
     ///
     /// k8s.io.api.admissionregistration.v1.MutatingWebhookConfiguration
     public struct MutatingWebhookConfiguration: BuiltInObject, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 76) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 77) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -609,7 +609,7 @@ extension AdmissionRegistrationV1 {
     ///
     /// k8s.io.api.admissionregistration.v1.MutatingWebhookConfigurationList
     package struct MutatingWebhookConfigurationList: TypedMessage, FieldValue {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 77) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 78) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The version of the list, and where a further page of it begins.
@@ -628,7 +628,7 @@ extension AdmissionRegistrationV1 {
     ///
     /// k8s.io.api.admissionregistration.v1.Mutation
     public struct Mutation: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 78) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 79) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -663,7 +663,7 @@ extension AdmissionRegistrationV1 {
     ///
     /// k8s.io.api.admissionregistration.v1.NamedRuleWithOperations
     public struct NamedRuleWithOperations: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 79) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 80) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -724,7 +724,7 @@ extension AdmissionRegistrationV1 {
     ///
     /// k8s.io.api.admissionregistration.v1.ParamKind
     public struct ParamKind: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 80) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 81) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -752,7 +752,7 @@ extension AdmissionRegistrationV1 {
     ///
     /// k8s.io.api.admissionregistration.v1.ParamRef
     public struct ParamRef: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 81) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 82) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -794,7 +794,7 @@ extension AdmissionRegistrationV1 {
     ///
     /// k8s.io.api.admissionregistration.v1.Rule
     public struct Rule: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 82) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 83) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -836,7 +836,7 @@ extension AdmissionRegistrationV1 {
     ///
     /// k8s.io.api.admissionregistration.v1.RuleWithOperations
     public struct RuleWithOperations: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 83) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 84) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -890,7 +890,7 @@ extension AdmissionRegistrationV1 {
     ///
     /// k8s.io.api.admissionregistration.v1.ServiceReference
     public struct ServiceReference: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 84) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 85) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -932,7 +932,7 @@ extension AdmissionRegistrationV1 {
     ///
     /// k8s.io.api.admissionregistration.v1.TypeChecking
     public struct TypeChecking: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 85) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 86) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -953,7 +953,7 @@ extension AdmissionRegistrationV1 {
     ///
     /// k8s.io.api.admissionregistration.v1.ValidatingAdmissionPolicy
     public struct ValidatingAdmissionPolicy: BuiltInObject, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 86) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 87) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -988,7 +988,7 @@ extension AdmissionRegistrationV1 {
     ///
     /// k8s.io.api.admissionregistration.v1.ValidatingAdmissionPolicyBinding
     public struct ValidatingAdmissionPolicyBinding: BuiltInObject, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 87) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 88) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -1016,7 +1016,7 @@ extension AdmissionRegistrationV1 {
     ///
     /// k8s.io.api.admissionregistration.v1.ValidatingAdmissionPolicyBindingList
     package struct ValidatingAdmissionPolicyBindingList: TypedMessage, FieldValue {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 88) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 89) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The version of the list, and where a further page of it begins.
@@ -1035,7 +1035,7 @@ extension AdmissionRegistrationV1 {
     ///
     /// k8s.io.api.admissionregistration.v1.ValidatingAdmissionPolicyBindingSpec
     public struct ValidatingAdmissionPolicyBindingSpec: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 89) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 90) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -1078,7 +1078,7 @@ extension AdmissionRegistrationV1 {
     ///
     /// k8s.io.api.admissionregistration.v1.ValidatingAdmissionPolicyList
     package struct ValidatingAdmissionPolicyList: TypedMessage, FieldValue {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 90) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 91) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The version of the list, and where a further page of it begins.
@@ -1097,7 +1097,7 @@ extension AdmissionRegistrationV1 {
     ///
     /// k8s.io.api.admissionregistration.v1.ValidatingAdmissionPolicySpec
     public struct ValidatingAdmissionPolicySpec: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 91) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 92) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -1160,7 +1160,7 @@ extension AdmissionRegistrationV1 {
     ///
     /// k8s.io.api.admissionregistration.v1.ValidatingAdmissionPolicyStatus
     public struct ValidatingAdmissionPolicyStatus: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 92) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 93) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -1195,7 +1195,7 @@ extension AdmissionRegistrationV1 {
     ///
     /// k8s.io.api.admissionregistration.v1.ValidatingWebhook
     public struct ValidatingWebhook: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 93) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 94) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -1286,7 +1286,7 @@ extension AdmissionRegistrationV1 {
     ///
     /// k8s.io.api.admissionregistration.v1.ValidatingWebhookConfiguration
     public struct ValidatingWebhookConfiguration: BuiltInObject, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 94) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 95) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -1314,7 +1314,7 @@ extension AdmissionRegistrationV1 {
     ///
     /// k8s.io.api.admissionregistration.v1.ValidatingWebhookConfigurationList
     package struct ValidatingWebhookConfigurationList: TypedMessage, FieldValue {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 95) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 96) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The version of the list, and where a further page of it begins.
@@ -1333,7 +1333,7 @@ extension AdmissionRegistrationV1 {
     ///
     /// k8s.io.api.admissionregistration.v1.Validation
     public struct Validation: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 96) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 97) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -1375,7 +1375,7 @@ extension AdmissionRegistrationV1 {
     ///
     /// k8s.io.api.admissionregistration.v1.Variable
     public struct Variable: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 97) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 98) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -1403,7 +1403,7 @@ extension AdmissionRegistrationV1 {
     ///
     /// k8s.io.api.admissionregistration.v1.WebhookClientConfig
     public struct WebhookClientConfig: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 98) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 99) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.

@@ -28,7 +28,7 @@ extension AdmissionV1 {
 
     /// k8s.io.api.admission.v1.AdmissionRequest
     package struct AdmissionRequest: TypedMessage, FieldValue {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 60) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 61) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var uid: String {
@@ -95,7 +95,7 @@ extension AdmissionV1 {
 
     /// k8s.io.api.admission.v1.AdmissionResponse
     package struct AdmissionResponse: TypedMessage, FieldValue {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 61) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 62) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var uid: String {
@@ -131,7 +131,7 @@ extension AdmissionV1 {
 
     /// k8s.io.api.admission.v1.AdmissionReview
     package struct AdmissionReview: TypedMessage, FieldValue {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 62) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 63) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var request: AdmissionV1.AdmissionRequest? {

@@ -62,7 +62,7 @@ extension AppsV1 {
     ///
     /// k8s.io.api.apps.v1.ControllerRevision
     public struct ControllerRevision: BuiltInObject, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 381) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 388) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -97,7 +97,7 @@ extension AppsV1 {
     ///
     /// k8s.io.api.apps.v1.ControllerRevisionList
     package struct ControllerRevisionList: TypedMessage, FieldValue {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 382) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 389) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The version of the list, and where a further page of it begins.
@@ -116,7 +116,7 @@ extension AppsV1 {
     ///
     /// k8s.io.api.apps.v1.DaemonSet
     public struct DaemonSet: BuiltInObject, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 383) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 390) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -151,7 +151,7 @@ extension AppsV1 {
     ///
     /// k8s.io.api.apps.v1.DaemonSetCondition
     public struct DaemonSetCondition: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 384) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 391) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -200,7 +200,7 @@ extension AppsV1 {
     ///
     /// k8s.io.api.apps.v1.DaemonSetList
     package struct DaemonSetList: TypedMessage, FieldValue {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 385) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 392) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The version of the list, and where a further page of it begins.
@@ -219,7 +219,7 @@ extension AppsV1 {
     ///
     /// k8s.io.api.apps.v1.DaemonSetSpec
     public struct DaemonSetSpec: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 386) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 393) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -270,7 +270,7 @@ extension AppsV1 {
     ///
     /// k8s.io.api.apps.v1.DaemonSetStatus
     public struct DaemonSetStatus: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 387) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 394) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -355,7 +355,7 @@ extension AppsV1 {
     ///
     /// k8s.io.api.apps.v1.DaemonSetUpdateStrategy
     public struct DaemonSetUpdateStrategy: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 388) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 395) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -384,7 +384,7 @@ extension AppsV1 {
     ///
     /// k8s.io.api.apps.v1.Deployment
     public struct Deployment: BuiltInObject, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 389) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 396) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -419,7 +419,7 @@ extension AppsV1 {
     ///
     /// k8s.io.api.apps.v1.DeploymentCondition
     public struct DeploymentCondition: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 390) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 397) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -475,7 +475,7 @@ extension AppsV1 {
     ///
     /// k8s.io.api.apps.v1.DeploymentList
     package struct DeploymentList: TypedMessage, FieldValue {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 391) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 398) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The version of the list, and where a further page of it begins.
@@ -494,7 +494,7 @@ extension AppsV1 {
     ///
     /// k8s.io.api.apps.v1.DeploymentSpec
     public struct DeploymentSpec: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 392) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 399) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -566,7 +566,7 @@ extension AppsV1 {
     ///
     /// k8s.io.api.apps.v1.DeploymentStatus
     public struct DeploymentStatus: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 393) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 400) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -644,7 +644,7 @@ extension AppsV1 {
     ///
     /// k8s.io.api.apps.v1.DeploymentStrategy
     public struct DeploymentStrategy: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 394) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 401) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -672,7 +672,7 @@ extension AppsV1 {
     ///
     /// k8s.io.api.apps.v1.ReplicaSet
     public struct ReplicaSet: BuiltInObject, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 395) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 402) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -707,7 +707,7 @@ extension AppsV1 {
     ///
     /// k8s.io.api.apps.v1.ReplicaSetCondition
     public struct ReplicaSetCondition: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 396) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 403) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -756,7 +756,7 @@ extension AppsV1 {
     ///
     /// k8s.io.api.apps.v1.ReplicaSetList
     package struct ReplicaSetList: TypedMessage, FieldValue {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 397) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 404) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The version of the list, and where a further page of it begins.
@@ -775,7 +775,7 @@ extension AppsV1 {
     ///
     /// k8s.io.api.apps.v1.ReplicaSetSpec
     public struct ReplicaSetSpec: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 398) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 405) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -818,7 +818,7 @@ extension AppsV1 {
     ///
     /// k8s.io.api.apps.v1.ReplicaSetStatus
     public struct ReplicaSetStatus: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 399) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 406) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -881,7 +881,7 @@ extension AppsV1 {
     ///
     /// k8s.io.api.apps.v1.RollingUpdateDaemonSet
     public struct RollingUpdateDaemonSet: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 400) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 407) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -911,7 +911,7 @@ extension AppsV1 {
     ///
     /// k8s.io.api.apps.v1.RollingUpdateDeployment
     public struct RollingUpdateDeployment: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 401) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 408) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -941,7 +941,7 @@ extension AppsV1 {
     ///
     /// k8s.io.api.apps.v1.RollingUpdateStatefulSetStrategy
     public struct RollingUpdateStatefulSetStrategy: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 402) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 409) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -970,7 +970,7 @@ extension AppsV1 {
     ///
     /// k8s.io.api.apps.v1.StatefulSet
     public struct StatefulSet: BuiltInObject, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 403) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 410) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -1005,7 +1005,7 @@ extension AppsV1 {
     ///
     /// k8s.io.api.apps.v1.StatefulSetCondition
     public struct StatefulSetCondition: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 404) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 411) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -1054,7 +1054,7 @@ extension AppsV1 {
     ///
     /// k8s.io.api.apps.v1.StatefulSetList
     package struct StatefulSetList: TypedMessage, FieldValue {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 405) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 412) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The version of the list, and where a further page of it begins.
@@ -1073,7 +1073,7 @@ extension AppsV1 {
     ///
     /// k8s.io.api.apps.v1.StatefulSetOrdinals
     public struct StatefulSetOrdinals: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 406) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 413) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -1094,7 +1094,7 @@ extension AppsV1 {
     ///
     /// k8s.io.api.apps.v1.StatefulSetPersistentVolumeClaimRetentionPolicy
     public struct StatefulSetPersistentVolumeClaimRetentionPolicy: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 407) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 414) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -1123,7 +1123,7 @@ extension AppsV1 {
     ///
     /// k8s.io.api.apps.v1.StatefulSetSpec
     public struct StatefulSetSpec: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 408) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 415) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -1217,7 +1217,7 @@ extension AppsV1 {
     ///
     /// k8s.io.api.apps.v1.StatefulSetStatus
     public struct StatefulSetStatus: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 409) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 416) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -1302,7 +1302,7 @@ extension AppsV1 {
     ///
     /// k8s.io.api.apps.v1.StatefulSetUpdateStrategy
     public struct StatefulSetUpdateStrategy: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 410) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 417) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.

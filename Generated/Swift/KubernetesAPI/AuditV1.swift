@@ -36,7 +36,7 @@ extension AuditV1 {
     ///
     /// k8s.io.apiserver.pkg.apis.audit.v1.AuthenticationMetadata
     package struct AuthenticationMetadata: TypedMessage, FieldValue {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 411) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 418) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The verb that permitted a constrained impersonation.
@@ -48,7 +48,7 @@ extension AuditV1 {
 
     /// k8s.io.apiserver.pkg.apis.audit.v1.Event
     package struct Event: TypedMessage, FieldValue {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 412) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 419) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var level: AuditV1.Level {
@@ -126,7 +126,7 @@ extension AuditV1 {
     ///
     /// k8s.io.apiserver.pkg.apis.audit.v1.EventList
     package struct EventList: TypedMessage, FieldValue {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 413) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 420) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The version of the list, and where a further page of it begins.
@@ -143,7 +143,7 @@ extension AuditV1 {
 
     /// k8s.io.apiserver.pkg.apis.audit.v1.GroupResources
     package struct GroupResources: TypedMessage, FieldValue {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 414) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 421) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var group: String {
@@ -162,7 +162,7 @@ extension AuditV1 {
 
     /// k8s.io.apiserver.pkg.apis.audit.v1.ObjectReference
     package struct ObjectReference: TypedMessage, FieldValue {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 415) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 422) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var resource: String {
@@ -201,7 +201,7 @@ extension AuditV1 {
 
     /// k8s.io.apiserver.pkg.apis.audit.v1.Policy
     package struct Policy: TypedMessage, FieldValue {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 416) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 423) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The object's name, namespace, labels, annotations and what the server keeps about it.
@@ -227,7 +227,7 @@ extension AuditV1 {
     ///
     /// k8s.io.apiserver.pkg.apis.audit.v1.PolicyList
     package struct PolicyList: TypedMessage, FieldValue {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 417) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 424) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The version of the list, and where a further page of it begins.
@@ -244,7 +244,7 @@ extension AuditV1 {
 
     /// k8s.io.apiserver.pkg.apis.audit.v1.PolicyRule
     package struct PolicyRule: TypedMessage, FieldValue {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 418) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 425) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var level: AuditV1.Level {

@@ -4,11 +4,32 @@
 public enum AuthenticationV1 {}
 
 extension AuthenticationV1 {
+    /// The values of one attestation.
+    ///
+    /// k8s.io.api.authentication.v1.AttestationValue
+    public struct AttestationValue: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 49) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            items: [String] = []
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.items = items
+        }
+        /// The values.
+        public var items: [String] {
+            get { self.underlying[list: 1] }
+            set { self.underlying[list: 1] = newValue }
+        }
+    }
+
     /// Names the object that a token is bound to.
     ///
     /// k8s.io.api.authentication.v1.BoundObjectReference
     public struct BoundObjectReference: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 49) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 50) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -50,7 +71,7 @@ extension AuthenticationV1 {
     ///
     /// k8s.io.api.authentication.v1.ExtraValue
     public struct ExtraValue: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 50) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 51) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -71,7 +92,7 @@ extension AuthenticationV1 {
     ///
     /// k8s.io.api.authentication.v1.SelfSubjectReview
     public struct SelfSubjectReview: BuiltInObject, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 51) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 52) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -99,7 +120,7 @@ extension AuthenticationV1 {
     ///
     /// k8s.io.api.authentication.v1.SelfSubjectReviewStatus
     public struct SelfSubjectReviewStatus: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 52) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 53) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -120,7 +141,7 @@ extension AuthenticationV1 {
     ///
     /// k8s.io.api.authentication.v1.TokenRequest
     public struct TokenRequest: APIValue, APIObject, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 53) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 54) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -155,19 +176,21 @@ extension AuthenticationV1 {
     ///
     /// k8s.io.api.authentication.v1.TokenRequestSpec
     public struct TokenRequestSpec: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 54) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 55) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
         @_disfavoredOverload public init(
             audiences: [String] = [],
             expirationSeconds: Int64? = nil,
-            boundObjectRef: AuthenticationV1.BoundObjectReference? = nil
+            boundObjectRef: AuthenticationV1.BoundObjectReference? = nil,
+            attestations: [String: AuthenticationV1.AttestationValue] = [:]
         ) {
             self.init(underlying: Message(Self.schema))
             self.audiences = audiences
             self.expirationSeconds = expirationSeconds
             self.boundObjectRef = boundObjectRef
+            self.attestations = attestations
         }
         /// Who the token is for. The API server when empty.
         public var audiences: [String] {
@@ -184,13 +207,18 @@ extension AuthenticationV1 {
             get { self.underlying[optional: 4] }
             set { self.underlying[optional: 4] = newValue }
         }
+        /// Further claims that the token shall make, for admission webhooks.
+        public var attestations: [String: AuthenticationV1.AttestationValue] {
+            get { self.underlying[map: 5] }
+            set { self.underlying[map: 5] = newValue }
+        }
     }
 
     /// A token.
     ///
     /// k8s.io.api.authentication.v1.TokenRequestStatus
     public struct TokenRequestStatus: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 55) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 56) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -218,7 +246,7 @@ extension AuthenticationV1 {
     ///
     /// k8s.io.api.authentication.v1.TokenReview
     public struct TokenReview: BuiltInObject, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 56) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 57) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -253,7 +281,7 @@ extension AuthenticationV1 {
     ///
     /// k8s.io.api.authentication.v1.TokenReviewSpec
     public struct TokenReviewSpec: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 57) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 58) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -281,7 +309,7 @@ extension AuthenticationV1 {
     ///
     /// k8s.io.api.authentication.v1.TokenReviewStatus
     public struct TokenReviewStatus: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 58) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 59) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -323,7 +351,7 @@ extension AuthenticationV1 {
     ///
     /// k8s.io.api.authentication.v1.UserInfo
     public struct UserInfo: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 59) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 60) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.

@@ -8,7 +8,7 @@ extension AuthorizationV1 {
     ///
     /// k8s.io.api.authorization.v1.ExtraValue
     public struct ExtraValue: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 419) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 426) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -29,7 +29,7 @@ extension AuthorizationV1 {
     ///
     /// k8s.io.api.authorization.v1.FieldSelectorAttributes
     public struct FieldSelectorAttributes: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 420) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 427) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -57,7 +57,7 @@ extension AuthorizationV1 {
     ///
     /// k8s.io.api.authorization.v1.LabelSelectorAttributes
     public struct LabelSelectorAttributes: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 421) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 428) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -85,7 +85,7 @@ extension AuthorizationV1 {
     ///
     /// k8s.io.api.authorization.v1.LocalSubjectAccessReview
     public struct LocalSubjectAccessReview: BuiltInObject, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 422) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 429) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -120,7 +120,7 @@ extension AuthorizationV1 {
     ///
     /// k8s.io.api.authorization.v1.NonResourceAttributes
     public struct NonResourceAttributes: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 423) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 430) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -148,7 +148,7 @@ extension AuthorizationV1 {
     ///
     /// k8s.io.api.authorization.v1.NonResourceRule
     public struct NonResourceRule: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 424) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 431) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -176,7 +176,7 @@ extension AuthorizationV1 {
     ///
     /// k8s.io.api.authorization.v1.ResourceAttributes
     public struct ResourceAttributes: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 425) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 432) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -253,7 +253,7 @@ extension AuthorizationV1 {
     ///
     /// k8s.io.api.authorization.v1.ResourceRule
     public struct ResourceRule: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 426) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 433) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -295,7 +295,7 @@ extension AuthorizationV1 {
     ///
     /// k8s.io.api.authorization.v1.SelfSubjectAccessReview
     public struct SelfSubjectAccessReview: BuiltInObject, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 427) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 434) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -330,7 +330,7 @@ extension AuthorizationV1 {
     ///
     /// k8s.io.api.authorization.v1.SelfSubjectAccessReviewSpec
     public struct SelfSubjectAccessReviewSpec: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 428) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 435) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -358,7 +358,7 @@ extension AuthorizationV1 {
     ///
     /// k8s.io.api.authorization.v1.SelfSubjectRulesReview
     public struct SelfSubjectRulesReview: BuiltInObject, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 429) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 436) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -393,7 +393,7 @@ extension AuthorizationV1 {
     ///
     /// k8s.io.api.authorization.v1.SelfSubjectRulesReviewSpec
     public struct SelfSubjectRulesReviewSpec: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 430) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 437) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -414,7 +414,7 @@ extension AuthorizationV1 {
     ///
     /// k8s.io.api.authorization.v1.SubjectAccessReview
     public struct SubjectAccessReview: BuiltInObject, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 431) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 438) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -449,7 +449,7 @@ extension AuthorizationV1 {
     ///
     /// k8s.io.api.authorization.v1.SubjectAccessReviewSpec
     public struct SubjectAccessReviewSpec: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 432) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 439) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -505,7 +505,7 @@ extension AuthorizationV1 {
     ///
     /// k8s.io.api.authorization.v1.SubjectAccessReviewStatus
     public struct SubjectAccessReviewStatus: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 433) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 440) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -547,7 +547,7 @@ extension AuthorizationV1 {
     ///
     /// k8s.io.api.authorization.v1.SubjectRulesReviewStatus
     public struct SubjectRulesReviewStatus: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 434) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 441) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.

@@ -6,7 +6,7 @@ public enum AutoscalingV1 {}
 extension AutoscalingV1 {
     /// k8s.io.api.autoscaling.v1.ContainerResourceMetricSource
     package struct ContainerResourceMetricSource: TypedMessage, FieldValue {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 435) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 442) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var name: CoreV1.ResourceName {
@@ -29,7 +29,7 @@ extension AutoscalingV1 {
 
     /// k8s.io.api.autoscaling.v1.ContainerResourceMetricStatus
     package struct ContainerResourceMetricStatus: TypedMessage, FieldValue {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 436) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 443) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var name: CoreV1.ResourceName {
@@ -54,7 +54,7 @@ extension AutoscalingV1 {
     ///
     /// k8s.io.api.autoscaling.v1.CrossVersionObjectReference
     public struct CrossVersionObjectReference: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 437) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 444) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -87,7 +87,7 @@ extension AutoscalingV1 {
 
     /// k8s.io.api.autoscaling.v1.ExternalMetricSource
     package struct ExternalMetricSource: TypedMessage, FieldValue {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 438) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 445) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var metricName: String {
@@ -110,7 +110,7 @@ extension AutoscalingV1 {
 
     /// k8s.io.api.autoscaling.v1.ExternalMetricStatus
     package struct ExternalMetricStatus: TypedMessage, FieldValue {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 439) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 446) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var metricName: String {
@@ -135,7 +135,7 @@ extension AutoscalingV1 {
     ///
     /// k8s.io.api.autoscaling.v1.HorizontalPodAutoscaler
     public struct HorizontalPodAutoscaler: BuiltInObject, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 440) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 447) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -170,7 +170,7 @@ extension AutoscalingV1 {
     ///
     /// k8s.io.api.autoscaling.v1.HorizontalPodAutoscalerCondition
     package struct HorizontalPodAutoscalerCondition: TypedMessage, FieldValue {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 441) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 448) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// What the condition is about. There is at most one condition of each type.
@@ -198,13 +198,18 @@ extension AutoscalingV1 {
             get { self.underlying[5] }
             set { self.underlying[5] = newValue }
         }
+        /// The autoscaler's generation for which the condition was set.
+        package var observedGeneration: Int64? {
+            get { self.underlying[optional: 6] }
+            set { self.underlying[optional: 6] = newValue }
+        }
     }
 
     /// A list of HorizontalPodAutoscaler objects.
     ///
     /// k8s.io.api.autoscaling.v1.HorizontalPodAutoscalerList
     package struct HorizontalPodAutoscalerList: TypedMessage, FieldValue {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 442) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 449) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The version of the list, and where a further page of it begins.
@@ -223,7 +228,7 @@ extension AutoscalingV1 {
     ///
     /// k8s.io.api.autoscaling.v1.HorizontalPodAutoscalerSpec
     public struct HorizontalPodAutoscalerSpec: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 443) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 450) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -265,7 +270,7 @@ extension AutoscalingV1 {
     ///
     /// k8s.io.api.autoscaling.v1.HorizontalPodAutoscalerStatus
     public struct HorizontalPodAutoscalerStatus: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 444) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 451) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -312,7 +317,7 @@ extension AutoscalingV1 {
 
     /// k8s.io.api.autoscaling.v1.MetricSpec
     package struct MetricSpec: TypedMessage, FieldValue {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 445) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 452) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var type: AutoscalingV2.MetricSourceType {
@@ -343,7 +348,7 @@ extension AutoscalingV1 {
 
     /// k8s.io.api.autoscaling.v1.MetricStatus
     package struct MetricStatus: TypedMessage, FieldValue {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 446) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 453) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var type: AutoscalingV2.MetricSourceType {
@@ -374,7 +379,7 @@ extension AutoscalingV1 {
 
     /// k8s.io.api.autoscaling.v1.ObjectMetricSource
     package struct ObjectMetricSource: TypedMessage, FieldValue {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 447) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 454) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var target: AutoscalingV1.CrossVersionObjectReference {
@@ -401,7 +406,7 @@ extension AutoscalingV1 {
 
     /// k8s.io.api.autoscaling.v1.ObjectMetricStatus
     package struct ObjectMetricStatus: TypedMessage, FieldValue {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 448) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 455) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var target: AutoscalingV1.CrossVersionObjectReference {
@@ -428,7 +433,7 @@ extension AutoscalingV1 {
 
     /// k8s.io.api.autoscaling.v1.PodsMetricSource
     package struct PodsMetricSource: TypedMessage, FieldValue {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 449) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 456) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var metricName: String {
@@ -447,7 +452,7 @@ extension AutoscalingV1 {
 
     /// k8s.io.api.autoscaling.v1.PodsMetricStatus
     package struct PodsMetricStatus: TypedMessage, FieldValue {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 450) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 457) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var metricName: String {
@@ -466,7 +471,7 @@ extension AutoscalingV1 {
 
     /// k8s.io.api.autoscaling.v1.ResourceMetricSource
     package struct ResourceMetricSource: TypedMessage, FieldValue {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 451) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 458) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var name: CoreV1.ResourceName {
@@ -485,7 +490,7 @@ extension AutoscalingV1 {
 
     /// k8s.io.api.autoscaling.v1.ResourceMetricStatus
     package struct ResourceMetricStatus: TypedMessage, FieldValue {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 452) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 459) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var name: CoreV1.ResourceName {
@@ -506,7 +511,7 @@ extension AutoscalingV1 {
     ///
     /// k8s.io.api.autoscaling.v1.Scale
     public struct Scale: APIValue, APIObject, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 453) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 460) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -541,7 +546,7 @@ extension AutoscalingV1 {
     ///
     /// k8s.io.api.autoscaling.v1.ScaleSpec
     public struct ScaleSpec: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 454) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 461) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -562,7 +567,7 @@ extension AutoscalingV1 {
     ///
     /// k8s.io.api.autoscaling.v1.ScaleStatus
     public struct ScaleStatus: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 455) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 462) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.

@@ -72,7 +72,7 @@ extension AutoscalingV2 {
     ///
     /// k8s.io.api.autoscaling.v2.ContainerResourceMetricSource
     public struct ContainerResourceMetricSource: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 456) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 463) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -107,7 +107,7 @@ extension AutoscalingV2 {
     ///
     /// k8s.io.api.autoscaling.v2.ContainerResourceMetricStatus
     public struct ContainerResourceMetricStatus: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 457) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 464) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -142,7 +142,7 @@ extension AutoscalingV2 {
     ///
     /// k8s.io.api.autoscaling.v2.CrossVersionObjectReference
     public struct CrossVersionObjectReference: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 458) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 465) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -177,7 +177,7 @@ extension AutoscalingV2 {
     ///
     /// k8s.io.api.autoscaling.v2.ExternalMetricSource
     public struct ExternalMetricSource: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 459) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 466) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -205,7 +205,7 @@ extension AutoscalingV2 {
     ///
     /// k8s.io.api.autoscaling.v2.ExternalMetricStatus
     public struct ExternalMetricStatus: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 460) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 467) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -233,7 +233,7 @@ extension AutoscalingV2 {
     ///
     /// k8s.io.api.autoscaling.v2.HPAScalingPolicy
     public struct HPAScalingPolicy: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 461) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 468) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -268,7 +268,7 @@ extension AutoscalingV2 {
     ///
     /// k8s.io.api.autoscaling.v2.HPAScalingRules
     public struct HPAScalingRules: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 462) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 469) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -312,7 +312,7 @@ extension AutoscalingV2 {
     ///
     /// k8s.io.api.autoscaling.v2.HorizontalPodAutoscaler
     public struct HorizontalPodAutoscaler: BuiltInObject, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 463) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 470) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -347,7 +347,7 @@ extension AutoscalingV2 {
     ///
     /// k8s.io.api.autoscaling.v2.HorizontalPodAutoscalerBehavior
     public struct HorizontalPodAutoscalerBehavior: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 464) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 471) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -375,7 +375,7 @@ extension AutoscalingV2 {
     ///
     /// k8s.io.api.autoscaling.v2.HorizontalPodAutoscalerCondition
     public struct HorizontalPodAutoscalerCondition: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 465) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 472) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -384,7 +384,8 @@ extension AutoscalingV2 {
             status: MetaV1.ConditionStatus = .unset,
             lastTransitionTime: MetaV1.Time = .init(),
             reason: String = "",
-            message: String = ""
+            message: String = "",
+            observedGeneration: Int64? = nil
         ) {
             self.init(underlying: Message(Self.schema))
             self.type = type
@@ -392,6 +393,7 @@ extension AutoscalingV2 {
             self.lastTransitionTime = lastTransitionTime
             self.reason = reason
             self.message = message
+            self.observedGeneration = observedGeneration
         }
         /// What the condition is about. There is at most one condition of each type.
         public var type: AutoscalingV2.HorizontalPodAutoscalerConditionType {
@@ -418,13 +420,18 @@ extension AutoscalingV2 {
             get { self.underlying[5] }
             set { self.underlying[5] = newValue }
         }
+        /// The autoscaler's generation for which the condition was set.
+        public var observedGeneration: Int64? {
+            get { self.underlying[optional: 6] }
+            set { self.underlying[optional: 6] = newValue }
+        }
     }
 
     /// A list of HorizontalPodAutoscaler objects.
     ///
     /// k8s.io.api.autoscaling.v2.HorizontalPodAutoscalerList
     package struct HorizontalPodAutoscalerList: TypedMessage, FieldValue {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 466) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 473) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The version of the list, and where a further page of it begins.
@@ -443,7 +450,7 @@ extension AutoscalingV2 {
     ///
     /// k8s.io.api.autoscaling.v2.HorizontalPodAutoscalerSpec
     public struct HorizontalPodAutoscalerSpec: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 467) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 474) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -492,7 +499,7 @@ extension AutoscalingV2 {
     ///
     /// k8s.io.api.autoscaling.v2.HorizontalPodAutoscalerStatus
     public struct HorizontalPodAutoscalerStatus: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 468) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 475) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -548,7 +555,7 @@ extension AutoscalingV2 {
     ///
     /// k8s.io.api.autoscaling.v2.MetricIdentifier
     public struct MetricIdentifier: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 469) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 476) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -576,7 +583,7 @@ extension AutoscalingV2 {
     ///
     /// k8s.io.api.autoscaling.v2.MetricSpec
     public struct MetricSpec: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 470) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 477) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -632,7 +639,7 @@ extension AutoscalingV2 {
     ///
     /// k8s.io.api.autoscaling.v2.MetricStatus
     public struct MetricStatus: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 471) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 478) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -688,7 +695,7 @@ extension AutoscalingV2 {
     ///
     /// k8s.io.api.autoscaling.v2.MetricTarget
     public struct MetricTarget: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 472) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 479) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -730,7 +737,7 @@ extension AutoscalingV2 {
     ///
     /// k8s.io.api.autoscaling.v2.MetricValueStatus
     public struct MetricValueStatus: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 473) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 480) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -765,7 +772,7 @@ extension AutoscalingV2 {
     ///
     /// k8s.io.api.autoscaling.v2.ObjectMetricSource
     public struct ObjectMetricSource: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 474) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 481) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -800,7 +807,7 @@ extension AutoscalingV2 {
     ///
     /// k8s.io.api.autoscaling.v2.ObjectMetricStatus
     public struct ObjectMetricStatus: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 475) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 482) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -835,7 +842,7 @@ extension AutoscalingV2 {
     ///
     /// k8s.io.api.autoscaling.v2.PodsMetricSource
     public struct PodsMetricSource: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 476) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 483) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -863,7 +870,7 @@ extension AutoscalingV2 {
     ///
     /// k8s.io.api.autoscaling.v2.PodsMetricStatus
     public struct PodsMetricStatus: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 477) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 484) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -891,7 +898,7 @@ extension AutoscalingV2 {
     ///
     /// k8s.io.api.autoscaling.v2.ResourceMetricSource
     public struct ResourceMetricSource: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 478) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 485) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -919,7 +926,7 @@ extension AutoscalingV2 {
     ///
     /// k8s.io.api.autoscaling.v2.ResourceMetricStatus
     public struct ResourceMetricStatus: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 479) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 486) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.

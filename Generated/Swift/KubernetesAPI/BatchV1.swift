@@ -70,7 +70,7 @@ extension BatchV1 {
     ///
     /// k8s.io.api.batch.v1.CronJob
     public struct CronJob: BuiltInObject, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 480) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 496) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -105,7 +105,7 @@ extension BatchV1 {
     ///
     /// k8s.io.api.batch.v1.CronJobList
     package struct CronJobList: TypedMessage, FieldValue {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 481) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 497) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The version of the list, and where a further page of it begins.
@@ -124,7 +124,7 @@ extension BatchV1 {
     ///
     /// k8s.io.api.batch.v1.CronJobSpec
     public struct CronJobSpec: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 482) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 498) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -195,7 +195,7 @@ extension BatchV1 {
     ///
     /// k8s.io.api.batch.v1.CronJobStatus
     public struct CronJobStatus: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 483) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 499) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -230,7 +230,7 @@ extension BatchV1 {
     ///
     /// k8s.io.api.batch.v1.Job
     public struct Job: BuiltInObject, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 484) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 500) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -265,7 +265,7 @@ extension BatchV1 {
     ///
     /// k8s.io.api.batch.v1.JobCondition
     public struct JobCondition: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 485) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 501) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -321,7 +321,7 @@ extension BatchV1 {
     ///
     /// k8s.io.api.batch.v1.JobList
     package struct JobList: TypedMessage, FieldValue {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 486) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 502) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The version of the list, and where a further page of it begins.
@@ -336,11 +336,53 @@ extension BatchV1 {
         }
     }
 
+    /// How a Job's pods are scheduled as a group.
+    ///
+    /// k8s.io.api.batch.v1.JobSchedulingConfiguration
+    public struct JobSchedulingConfiguration: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 503) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            schedulingPolicy: SchedulingV1alpha3.WorkloadPodGroupSchedulingPolicy? = nil,
+            schedulingConstraints: SchedulingV1alpha3.WorkloadPodGroupSchedulingConstraints? = nil,
+            disruptionMode: SchedulingV1alpha3.WorkloadPodGroupDisruptionMode? = nil,
+            resourceClaims: [SchedulingV1alpha3.WorkloadPodGroupResourceClaim] = []
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.schedulingPolicy = schedulingPolicy
+            self.schedulingConstraints = schedulingConstraints
+            self.disruptionMode = disruptionMode
+            self.resourceClaims = resourceClaims
+        }
+        /// Whether the pods are scheduled one by one, or all at once.
+        public var schedulingPolicy: SchedulingV1alpha3.WorkloadPodGroupSchedulingPolicy? {
+            get { self.underlying[optional: 1] }
+            set { self.underlying[optional: 1] = newValue }
+        }
+        /// Where the group may be placed.
+        public var schedulingConstraints: SchedulingV1alpha3.WorkloadPodGroupSchedulingConstraints? {
+            get { self.underlying[optional: 2] }
+            set { self.underlying[optional: 2] = newValue }
+        }
+        /// Whether preemption takes single pods, or the whole group.
+        public var disruptionMode: SchedulingV1alpha3.WorkloadPodGroupDisruptionMode? {
+            get { self.underlying[optional: 3] }
+            set { self.underlying[optional: 3] = newValue }
+        }
+        /// The ResourceClaims that the pods share.
+        public var resourceClaims: [SchedulingV1alpha3.WorkloadPodGroupResourceClaim] {
+            get { self.underlying[list: 4] }
+            set { self.underlying[list: 4] = newValue }
+        }
+    }
+
     /// The pods that a Job wants.
     ///
     /// k8s.io.api.batch.v1.JobSpec
     public struct JobSpec: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 487) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 504) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -360,7 +402,8 @@ extension BatchV1 {
             completionMode: BatchV1.CompletionMode? = nil,
             suspend: Bool? = nil,
             podReplacementPolicy: BatchV1.PodReplacementPolicy? = nil,
-            managedBy: String? = nil
+            managedBy: String? = nil,
+            scheduling: BatchV1.JobSchedulingConfiguration? = nil
         ) {
             self.init(underlying: Message(Self.schema))
             self.parallelism = parallelism
@@ -379,6 +422,7 @@ extension BatchV1 {
             self.suspend = suspend
             self.podReplacementPolicy = podReplacementPolicy
             self.managedBy = managedBy
+            self.scheduling = scheduling
         }
         /// How many pods run at once at most. 1 by default.
         public var parallelism: Int32? {
@@ -462,13 +506,18 @@ extension BatchV1 {
             get { self.underlying[optional: 16] }
             set { self.underlying[optional: 16] = newValue }
         }
+        /// How the Job's pods are scheduled as a group.
+        public var scheduling: BatchV1.JobSchedulingConfiguration? {
+            get { self.underlying[optional: 17] }
+            set { self.underlying[optional: 17] = newValue }
+        }
     }
 
     /// How far a Job has got.
     ///
     /// k8s.io.api.batch.v1.JobStatus
     public struct JobStatus: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 488) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 505) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -559,7 +608,7 @@ extension BatchV1 {
     ///
     /// k8s.io.api.batch.v1.JobTemplateSpec
     public struct JobTemplateSpec: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 489) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 506) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -587,7 +636,7 @@ extension BatchV1 {
     ///
     /// k8s.io.api.batch.v1.PodFailurePolicy
     public struct PodFailurePolicy: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 490) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 507) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -608,7 +657,7 @@ extension BatchV1 {
     ///
     /// k8s.io.api.batch.v1.PodFailurePolicyOnExitCodesRequirement
     public struct PodFailurePolicyOnExitCodesRequirement: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 491) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 508) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -643,7 +692,7 @@ extension BatchV1 {
     ///
     /// k8s.io.api.batch.v1.PodFailurePolicyOnPodConditionsPattern
     public struct PodFailurePolicyOnPodConditionsPattern: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 492) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 509) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -671,7 +720,7 @@ extension BatchV1 {
     ///
     /// k8s.io.api.batch.v1.PodFailurePolicyRule
     public struct PodFailurePolicyRule: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 493) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 510) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -706,7 +755,7 @@ extension BatchV1 {
     ///
     /// k8s.io.api.batch.v1.SuccessPolicy
     public struct SuccessPolicy: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 494) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 511) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -727,7 +776,7 @@ extension BatchV1 {
     ///
     /// k8s.io.api.batch.v1.SuccessPolicyRule
     public struct SuccessPolicyRule: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 495) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 512) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -755,7 +804,7 @@ extension BatchV1 {
     ///
     /// k8s.io.api.batch.v1.UncountedTerminatedPods
     public struct UncountedTerminatedPods: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 496) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 513) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.

@@ -72,7 +72,7 @@ extension CertificatesV1 {
     ///
     /// k8s.io.api.certificates.v1.CertificateSigningRequest
     public struct CertificateSigningRequest: BuiltInObject, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 497) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 514) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -107,7 +107,7 @@ extension CertificatesV1 {
     ///
     /// k8s.io.api.certificates.v1.CertificateSigningRequestCondition
     public struct CertificateSigningRequestCondition: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 498) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 515) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -163,7 +163,7 @@ extension CertificatesV1 {
     ///
     /// k8s.io.api.certificates.v1.CertificateSigningRequestList
     package struct CertificateSigningRequestList: TypedMessage, FieldValue {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 499) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 516) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The version of the list, and where a further page of it begins.
@@ -182,7 +182,7 @@ extension CertificatesV1 {
     ///
     /// k8s.io.api.certificates.v1.CertificateSigningRequestSpec
     public struct CertificateSigningRequestSpec: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 500) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 517) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -252,7 +252,7 @@ extension CertificatesV1 {
     ///
     /// k8s.io.api.certificates.v1.CertificateSigningRequestStatus
     public struct CertificateSigningRequestStatus: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 501) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 518) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -276,11 +276,87 @@ extension CertificatesV1 {
         }
     }
 
+    /// A set of X.509 trust anchors that every service account may read, and that pods mount by a projected volume.
+    ///
+    /// k8s.io.api.certificates.v1.ClusterTrustBundle
+    public struct ClusterTrustBundle: BuiltInObject, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 519) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            metadata: MetaV1.ObjectMeta = .init(),
+            spec: CertificatesV1.ClusterTrustBundleSpec = .init()
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.metadata = metadata
+            self.spec = spec
+        }
+        /// The object's name, namespace, labels, annotations and what the server keeps about it.
+        public var metadata: MetaV1.ObjectMeta {
+            get { self.underlying[1] }
+            set { self.underlying[1] = newValue }
+        }
+        /// The trust anchors, and their signer.
+        public var spec: CertificatesV1.ClusterTrustBundleSpec {
+            get { self.underlying[2] }
+            set { self.underlying[2] = newValue }
+        }
+    }
+
+    /// A list of ClusterTrustBundle objects.
+    ///
+    /// k8s.io.api.certificates.v1.ClusterTrustBundleList
+    package struct ClusterTrustBundleList: TypedMessage, FieldValue {
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 520) }
+        package var underlying: Message
+        package init(underlying: Message) { self.underlying = underlying }
+        /// The version of the list, and where a further page of it begins.
+        package var metadata: MetaV1.ListMeta {
+            get { self.underlying[1] }
+            set { self.underlying[1] = newValue }
+        }
+        /// The objects of the list.
+        package var items: [CertificatesV1.ClusterTrustBundle] {
+            get { self.underlying[list: 2] }
+            set { self.underlying[list: 2] = newValue }
+        }
+    }
+
+    /// The trust anchors of a bundle, and their signer.
+    ///
+    /// k8s.io.api.certificates.v1.ClusterTrustBundleSpec
+    public struct ClusterTrustBundleSpec: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 521) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            signerName: String = "",
+            trustBundle: String = ""
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.signerName = signerName
+            self.trustBundle = trustBundle
+        }
+        /// The signer, if any. Writing the bundle then takes the verb attest on it, and the bundle's name begins with
+        /// the signer's, colons in place of slashes. It cannot be changed.
+        public var signerName: String {
+            get { self.underlying[1] }
+            set { self.underlying[1] = newValue }
+        }
+        /// Certificates of authorities in PEM, each once and without headers.
+        public var trustBundle: String {
+            get { self.underlying[2] }
+            set { self.underlying[2] = newValue }
+        }
+    }
+
     /// Further values about a user under one key.
     ///
     /// k8s.io.api.certificates.v1.ExtraValue
     public struct ExtraValue: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 502) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 522) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -294,6 +370,194 @@ extension CertificatesV1 {
         public var items: [String] {
             get { self.underlying[list: 1] }
             set { self.underlying[list: 1] = newValue }
+        }
+    }
+
+    /// A kubelet's request for a certificate for one of its pods, which has a podCertificate source in a projected
+    /// volume.
+    ///
+    /// k8s.io.api.certificates.v1.PodCertificateRequest
+    public struct PodCertificateRequest: BuiltInObject, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 523) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            metadata: MetaV1.ObjectMeta = .init(),
+            spec: CertificatesV1.PodCertificateRequestSpec = .init(),
+            status: CertificatesV1.PodCertificateRequestStatus = .init()
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.metadata = metadata
+            self.spec = spec
+            self.status = status
+        }
+        /// The object's name, namespace, labels, annotations and what the server keeps about it.
+        public var metadata: MetaV1.ObjectMeta {
+            get { self.underlying[1] }
+            set { self.underlying[1] = newValue }
+        }
+        /// The pod, its key and the signer. It cannot be changed.
+        public var spec: CertificatesV1.PodCertificateRequestSpec {
+            get { self.underlying[2] }
+            set { self.underlying[2] = newValue }
+        }
+        /// The signer's answer.
+        public var status: CertificatesV1.PodCertificateRequestStatus {
+            get { self.underlying[3] }
+            set { self.underlying[3] = newValue }
+        }
+    }
+
+    /// A list of PodCertificateRequest objects.
+    ///
+    /// k8s.io.api.certificates.v1.PodCertificateRequestList
+    package struct PodCertificateRequestList: TypedMessage, FieldValue {
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 524) }
+        package var underlying: Message
+        package init(underlying: Message) { self.underlying = underlying }
+        /// The version of the list, and where a further page of it begins.
+        package var metadata: MetaV1.ListMeta {
+            get { self.underlying[1] }
+            set { self.underlying[1] = newValue }
+        }
+        /// The objects of the list.
+        package var items: [CertificatesV1.PodCertificateRequest] {
+            get { self.underlying[list: 2] }
+            set { self.underlying[list: 2] = newValue }
+        }
+    }
+
+    /// The pod for which a certificate is wanted, its key, and the signer.
+    ///
+    /// k8s.io.api.certificates.v1.PodCertificateRequestSpec
+    public struct PodCertificateRequestSpec: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 525) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            signerName: String = "",
+            podName: String = "",
+            podUID: String = "",
+            serviceAccountName: String = "",
+            serviceAccountUID: String = "",
+            nodeName: String = "",
+            nodeUID: String = "",
+            maxExpirationSeconds: Int32? = nil,
+            stubPKCS10Request: [UInt8] = [],
+            unverifiedUserAnnotations: [String: String] = [:]
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.signerName = signerName
+            self.podName = podName
+            self.podUID = podUID
+            self.serviceAccountName = serviceAccountName
+            self.serviceAccountUID = serviceAccountUID
+            self.nodeName = nodeName
+            self.nodeUID = nodeUID
+            self.maxExpirationSeconds = maxExpirationSeconds
+            self.stubPKCS10Request = stubPKCS10Request
+            self.unverifiedUserAnnotations = unverifiedUserAnnotations
+        }
+        /// The signer that shall answer, such as example.com/signer.
+        public var signerName: String {
+            get { self.underlying[1] }
+            set { self.underlying[1] = newValue }
+        }
+        /// The name of the pod, which is in the request's namespace.
+        public var podName: String {
+            get { self.underlying[2] }
+            set { self.underlying[2] = newValue }
+        }
+        /// The UID of the pod.
+        public var podUID: String {
+            get { self.underlying[3] }
+            set { self.underlying[3] = newValue }
+        }
+        /// The name of the pod's service account.
+        public var serviceAccountName: String {
+            get { self.underlying[4] }
+            set { self.underlying[4] = newValue }
+        }
+        /// The UID of the pod's service account.
+        public var serviceAccountUID: String {
+            get { self.underlying[5] }
+            set { self.underlying[5] = newValue }
+        }
+        /// The name of the pod's node.
+        public var nodeName: String {
+            get { self.underlying[6] }
+            set { self.underlying[6] = newValue }
+        }
+        /// The UID of the pod's node.
+        public var nodeUID: String {
+            get { self.underlying[7] }
+            set { self.underlying[7] = newValue }
+        }
+        /// The longest validity that the certificate may have, from one hour to 91 days. It is one day when not set.
+        public var maxExpirationSeconds: Int32? {
+            get { self.underlying[optional: 8] }
+            set { self.underlying[optional: 8] = newValue }
+        }
+        /// The userAnnotations of the volume's source. Their author is the pod's, and nobody has checked them.
+        public var unverifiedUserAnnotations: [String: String] {
+            get { self.underlying[map: 11] }
+            set { self.underlying[map: 11] = newValue }
+        }
+        /// A PKCS #10 request in DER, signed with the pod's key. Only its public key counts.
+        public var stubPKCS10Request: [UInt8] {
+            get { self.underlying[12] }
+            set { self.underlying[12] = newValue }
+        }
+    }
+
+    /// A signer's answer. It cannot be changed once it is given.
+    ///
+    /// k8s.io.api.certificates.v1.PodCertificateRequestStatus
+    public struct PodCertificateRequestStatus: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 526) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            conditions: [MetaV1.Condition] = [],
+            certificateChain: String = "",
+            notBefore: MetaV1.Time? = nil,
+            beginRefreshAt: MetaV1.Time? = nil,
+            notAfter: MetaV1.Time? = nil
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.conditions = conditions
+            self.certificateChain = certificateChain
+            self.notBefore = notBefore
+            self.beginRefreshAt = beginRefreshAt
+            self.notAfter = notAfter
+        }
+        /// One of Issued, Denied and Failed, once the signer has answered.
+        public var conditions: [MetaV1.Condition] {
+            get { self.underlying[list: 1] }
+            set { self.underlying[list: 1] = newValue }
+        }
+        /// The pod's certificate and those above it, as PEM blocks.
+        public var certificateChain: String {
+            get { self.underlying[2] }
+            set { self.underlying[2] = newValue }
+        }
+        /// When the certificate becomes valid.
+        public var notBefore: MetaV1.Time? {
+            get { self.underlying[optional: 4] }
+            set { self.underlying[optional: 4] = newValue }
+        }
+        /// When the kubelet shall begin to ask for the next certificate.
+        public var beginRefreshAt: MetaV1.Time? {
+            get { self.underlying[optional: 5] }
+            set { self.underlying[optional: 5] = newValue }
+        }
+        /// When the certificate expires.
+        public var notAfter: MetaV1.Time? {
+            get { self.underlying[optional: 6] }
+            set { self.underlying[optional: 6] = newValue }
         }
     }
 

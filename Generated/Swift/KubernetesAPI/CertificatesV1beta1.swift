@@ -8,7 +8,7 @@ extension CertificatesV1beta1 {
     ///
     /// k8s.io.api.certificates.v1beta1.ClusterTrustBundle
     public struct ClusterTrustBundle: BuiltInObject, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 503) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 527) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -36,7 +36,7 @@ extension CertificatesV1beta1 {
     ///
     /// k8s.io.api.certificates.v1beta1.ClusterTrustBundleList
     package struct ClusterTrustBundleList: TypedMessage, FieldValue {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 504) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 528) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The version of the list, and where a further page of it begins.
@@ -55,7 +55,7 @@ extension CertificatesV1beta1 {
     ///
     /// k8s.io.api.certificates.v1beta1.ClusterTrustBundleSpec
     public struct ClusterTrustBundleSpec: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 505) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 529) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.

@@ -16,7 +16,7 @@ extension CoordinationV1 {
     ///
     /// k8s.io.api.coordination.v1.Lease
     public struct Lease: BuiltInObject, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 506) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 530) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -44,7 +44,7 @@ extension CoordinationV1 {
     ///
     /// k8s.io.api.coordination.v1.LeaseList
     package struct LeaseList: TypedMessage, FieldValue {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 507) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 531) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The version of the list, and where a further page of it begins.
@@ -63,7 +63,7 @@ extension CoordinationV1 {
     ///
     /// k8s.io.api.coordination.v1.LeaseSpec
     public struct LeaseSpec: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 508) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 532) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.

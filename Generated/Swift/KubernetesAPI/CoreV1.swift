@@ -185,6 +185,16 @@ extension CoreV1 {
         @inlinable public static var hugePagesPrefix: Self { Self(rawValue: "HugePages-") }
     }
 
+    /// The values of `GRPCAction.mode`.
+    public struct GRPCActionMode: OpenEnum {
+        public let rawValue: String
+        @inlinable public init(rawValue: String) { self.rawValue = rawValue }
+        /// The value `Plaintext`.
+        @inlinable public static var plaintext: Self { Self(rawValue: "Plaintext") }
+        /// The value `TLS`.
+        @inlinable public static var tls: Self { Self(rawValue: "TLS") }
+    }
+
     /// The values of `HTTPGetAction.scheme`.
     public struct URIScheme: OpenEnum {
         public let rawValue: String
@@ -193,6 +203,16 @@ extension CoreV1 {
         @inlinable public static var http: Self { Self(rawValue: "HTTP") }
         /// The value `HTTPS`.
         @inlinable public static var https: Self { Self(rawValue: "HTTPS") }
+    }
+
+    /// The values of `HTTPGetAction.protocol`.
+    public struct HTTPGetActionProtocol: OpenEnum {
+        public let rawValue: String
+        @inlinable public init(rawValue: String) { self.rawValue = rawValue }
+        /// The value `HTTP1`.
+        @inlinable public static var http1: Self { Self(rawValue: "HTTP1") }
+        /// The value `HTTP2`.
+        @inlinable public static var http2: Self { Self(rawValue: "HTTP2") }
     }
 
     /// The values of `HostPathVolumeSource.type`.
@@ -366,7 +386,7 @@ extension CoreV1 {
     }
 
     /// The values of `PersistentVolumeClaimSpec.accessModes`, `PersistentVolumeClaimStatus.accessModes`,
-    /// `PersistentVolumeSpec.accessModes`.
+    /// `PersistentVolumeSpec.accessModes`, `StorageHealthCondition.accessMode`.
     public struct PersistentVolumeAccessMode: OpenEnum {
         public let rawValue: String
         @inlinable public init(rawValue: String) { self.rawValue = rawValue }
@@ -380,7 +400,8 @@ extension CoreV1 {
         @inlinable public static var readWriteOncePod: Self { Self(rawValue: "ReadWriteOncePod") }
     }
 
-    /// The values of `PersistentVolumeClaimSpec.volumeMode`, `PersistentVolumeSpec.volumeMode`.
+    /// The values of `PersistentVolumeClaimSpec.volumeMode`, `PersistentVolumeSpec.volumeMode`,
+    /// `StorageHealthCondition.volumeMode`.
     public struct PersistentVolumeMode: OpenEnum {
         public let rawValue: String
         @inlinable public init(rawValue: String) { self.rawValue = rawValue }
@@ -733,6 +754,18 @@ extension CoreV1 {
         @inlinable public static var honor: Self { Self(rawValue: "Honor") }
     }
 
+    /// The values of `VolumeHealthCondition.status`.
+    public struct VolumeHealthConditionStatus: OpenEnum {
+        public let rawValue: String
+        @inlinable public init(rawValue: String) { self.rawValue = rawValue }
+        /// The value `Inaccessible`.
+        @inlinable public static var inaccessible: Self { Self(rawValue: "Inaccessible") }
+        /// The value `DataLoss`.
+        @inlinable public static var dataLoss: Self { Self(rawValue: "DataLoss") }
+        /// The value `Degraded`.
+        @inlinable public static var degraded: Self { Self(rawValue: "Degraded") }
+    }
+
     /// The values of `VolumeMount.mountPropagation`.
     public struct MountPropagationMode: OpenEnum {
         public let rawValue: String
@@ -761,7 +794,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.AWSElasticBlockStoreVolumeSource
     public struct AWSElasticBlockStoreVolumeSource: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 140) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 141) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -804,7 +837,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.Affinity
     public struct Affinity: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 141) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 142) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -839,7 +872,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.AppArmorProfile
     public struct AppArmorProfile: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 142) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 143) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -867,7 +900,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.AttachedVolume
     public struct AttachedVolume: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 143) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 144) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -893,7 +926,7 @@ extension CoreV1 {
 
     /// k8s.io.api.core.v1.AvoidPods
     package struct AvoidPods: TypedMessage, FieldValue {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 144) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 145) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var preferAvoidPods: [CoreV1.PreferAvoidPodsEntry] {
@@ -906,7 +939,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.AzureDiskVolumeSource
     public struct AzureDiskVolumeSource: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 145) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 146) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -963,7 +996,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.AzureFilePersistentVolumeSource
     public struct AzureFilePersistentVolumeSource: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 146) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 147) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -1005,7 +1038,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.AzureFileVolumeSource
     public struct AzureFileVolumeSource: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 147) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 148) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -1040,7 +1073,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.Binding
     public struct Binding: BuiltInObject, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 148) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 149) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -1068,7 +1101,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.CSIPersistentVolumeSource
     public struct CSIPersistentVolumeSource: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 149) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 150) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -1153,7 +1186,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.CSIVolumeSource
     public struct CSIVolumeSource: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 150) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 151) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -1202,7 +1235,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.Capabilities
     public struct Capabilities: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 151) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 152) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -1230,7 +1263,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.CephFSPersistentVolumeSource
     public struct CephFSPersistentVolumeSource: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 152) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 153) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -1286,7 +1319,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.CephFSVolumeSource
     public struct CephFSVolumeSource: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 153) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 154) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -1342,7 +1375,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.CinderPersistentVolumeSource
     public struct CinderPersistentVolumeSource: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 154) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 155) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -1385,7 +1418,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.CinderVolumeSource
     public struct CinderVolumeSource: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 155) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 156) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -1428,7 +1461,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.ClientIPConfig
     public struct ClientIPConfig: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 156) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 157) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -1449,7 +1482,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.ClusterTrustBundleProjection
     public struct ClusterTrustBundleProjection: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 157) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 158) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -1458,7 +1491,8 @@ extension CoreV1 {
             signerName: String? = nil,
             labelSelector: MetaV1.LabelSelector? = nil,
             optional: Bool? = nil,
-            path: String = ""
+            path: String = "",
+            user: Int64? = nil
         ) {
             self.init(underlying: Message(Self.schema))
             self.name = name
@@ -1466,6 +1500,7 @@ extension CoreV1 {
             self.labelSelector = labelSelector
             self.optional = optional
             self.path = path
+            self.user = user
         }
         /// One bundle by its name. Not along with signerName and labelSelector.
         public var name: String? {
@@ -1492,13 +1527,18 @@ extension CoreV1 {
             get { self.underlying[optional: 5] }
             set { self.underlying[optional: 5] = newValue }
         }
+        /// The user ID that owns the file.
+        public var user: Int64? {
+            get { self.underlying[optional: 6] }
+            set { self.underlying[optional: 6] = newValue }
+        }
     }
 
     /// How one check of a component went.
     ///
     /// k8s.io.api.core.v1.ComponentCondition
     public struct ComponentCondition: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 158) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 159) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -1540,7 +1580,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.ComponentStatus
     public struct ComponentStatus: BuiltInObject, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 159) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 160) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -1568,7 +1608,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.ComponentStatusList
     package struct ComponentStatusList: TypedMessage, FieldValue {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 160) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 161) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The version of the list, and where a further page of it begins.
@@ -1587,7 +1627,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.ConfigMap
     public struct ConfigMap: BuiltInObject, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 161) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 162) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -1629,7 +1669,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.ConfigMapEnvSource
     public struct ConfigMapEnvSource: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 162) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 163) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -1662,7 +1702,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.ConfigMapKeySelector
     public struct ConfigMapKeySelector: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 163) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 164) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -1702,7 +1742,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.ConfigMapList
     package struct ConfigMapList: TypedMessage, FieldValue {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 164) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 165) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The version of the list, and where a further page of it begins.
@@ -1721,7 +1761,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.ConfigMapNodeConfigSource
     public struct ConfigMapNodeConfigSource: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 165) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 166) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -1770,7 +1810,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.ConfigMapProjection
     public struct ConfigMapProjection: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 166) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 167) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -1810,7 +1850,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.ConfigMapVolumeSource
     public struct ConfigMapVolumeSource: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 167) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 168) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -1818,13 +1858,15 @@ extension CoreV1 {
             name: String = "",
             items: [CoreV1.KeyToPath] = [],
             defaultMode: Int32? = nil,
-            optional: Bool? = nil
+            optional: Bool? = nil,
+            defaultUser: Int64? = nil
         ) {
             self.init(underlying: Message(Self.schema))
             self.name = name
             self.items = items
             self.defaultMode = defaultMode
             self.optional = optional
+            self.defaultUser = defaultUser
         }
         /// Which object of the pod's namespace is meant.
         public var localObjectReference: CoreV1.LocalObjectReference {
@@ -1847,6 +1889,11 @@ extension CoreV1 {
             get { self.underlying[optional: 4] }
             set { self.underlying[optional: 4] = newValue }
         }
+        /// The user ID that owns the files, unless one names its own.
+        public var defaultUser: Int64? {
+            get { self.underlying[optional: 5] }
+            set { self.underlying[optional: 5] = newValue }
+        }
         /// The object's name.
         public var name: String {
             get { self.localObjectReference.name }
@@ -1858,7 +1905,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.Container
     public struct Container: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 168) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 169) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -2056,7 +2103,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.ContainerExtendedResourceRequest
     public struct ContainerExtendedResourceRequest: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 169) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 170) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -2091,7 +2138,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.ContainerImage
     public struct ContainerImage: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 170) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 171) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -2119,7 +2166,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.ContainerPort
     public struct ContainerPort: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 171) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 172) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -2169,7 +2216,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.ContainerResizePolicy
     public struct ContainerResizePolicy: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 172) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 173) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -2197,7 +2244,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.ContainerRestartRule
     public struct ContainerRestartRule: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 173) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 174) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -2225,7 +2272,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.ContainerRestartRuleOnExitCodes
     public struct ContainerRestartRuleOnExitCodes: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 174) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 175) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -2253,7 +2300,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.ContainerState
     public struct ContainerState: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 175) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 176) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -2288,7 +2335,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.ContainerStateRunning
     public struct ContainerStateRunning: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 176) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 177) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -2309,7 +2356,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.ContainerStateTerminated
     public struct ContainerStateTerminated: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 177) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 178) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -2372,7 +2419,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.ContainerStateWaiting
     public struct ContainerStateWaiting: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 178) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 179) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -2400,7 +2447,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.ContainerStatus
     public struct ContainerStatus: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 179) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 180) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -2519,7 +2566,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.ContainerUser
     public struct ContainerUser: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 180) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 181) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -2540,7 +2587,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.DaemonEndpoint
     public struct DaemonEndpoint: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 181) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 182) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -2561,7 +2608,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.DownwardAPIProjection
     public struct DownwardAPIProjection: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 182) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 183) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -2582,7 +2629,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.DownwardAPIVolumeFile
     public struct DownwardAPIVolumeFile: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 183) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 184) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -2590,13 +2637,15 @@ extension CoreV1 {
             path: String = "",
             fieldRef: CoreV1.ObjectFieldSelector? = nil,
             resourceFieldRef: CoreV1.ResourceFieldSelector? = nil,
-            mode: Int32? = nil
+            mode: Int32? = nil,
+            user: Int64? = nil
         ) {
             self.init(underlying: Message(Self.schema))
             self.path = path
             self.fieldRef = fieldRef
             self.resourceFieldRef = resourceFieldRef
             self.mode = mode
+            self.user = user
         }
         /// The file, relative to the volume. No part of it may be "..".
         public var path: String {
@@ -2618,23 +2667,30 @@ extension CoreV1 {
             get { self.underlying[optional: 4] }
             set { self.underlying[optional: 4] = newValue }
         }
+        /// The user ID that owns the file.
+        public var user: Int64? {
+            get { self.underlying[optional: 5] }
+            set { self.underlying[optional: 5] = newValue }
+        }
     }
 
     /// Files with facts about the pod.
     ///
     /// k8s.io.api.core.v1.DownwardAPIVolumeSource
     public struct DownwardAPIVolumeSource: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 184) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 185) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
         @_disfavoredOverload public init(
             items: [CoreV1.DownwardAPIVolumeFile] = [],
-            defaultMode: Int32? = nil
+            defaultMode: Int32? = nil,
+            defaultUser: Int64? = nil
         ) {
             self.init(underlying: Message(Self.schema))
             self.items = items
             self.defaultMode = defaultMode
+            self.defaultUser = defaultUser
         }
         /// The files.
         public var items: [CoreV1.DownwardAPIVolumeFile] {
@@ -2647,23 +2703,30 @@ extension CoreV1 {
             get { self.underlying[optional: 2] }
             set { self.underlying[optional: 2] = newValue }
         }
+        /// The user ID that owns the files, unless one names its own.
+        public var defaultUser: Int64? {
+            get { self.underlying[optional: 3] }
+            set { self.underlying[optional: 3] = newValue }
+        }
     }
 
     /// A directory that is empty at first and goes with the pod.
     ///
     /// k8s.io.api.core.v1.EmptyDirVolumeSource
     public struct EmptyDirVolumeSource: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 185) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 186) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
         @_disfavoredOverload public init(
             medium: CoreV1.StorageMedium = .unset,
-            sizeLimit: Resource.Quantity? = nil
+            sizeLimit: Resource.Quantity? = nil,
+            mode: Int32? = nil
         ) {
             self.init(underlying: Message(Self.schema))
             self.medium = medium
             self.sizeLimit = sizeLimit
+            self.mode = mode
         }
         /// Where the files are kept. Memory keeps them in a tmpfs, which counts as memory used. By default they are on
         /// the node's disk.
@@ -2676,13 +2739,18 @@ extension CoreV1 {
             get { self.underlying[optional: 2] }
             set { self.underlying[optional: 2] = newValue }
         }
+        /// The permission bits of the directory.
+        public var mode: Int32? {
+            get { self.underlying[optional: 3] }
+            set { self.underlying[optional: 3] = newValue }
+        }
     }
 
     /// One address that a Service leads to.
     ///
     /// k8s.io.api.core.v1.EndpointAddress
     public struct EndpointAddress: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 186) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 187) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -2724,7 +2792,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.EndpointPort
     public struct EndpointPort: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 187) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 188) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -2766,7 +2834,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.EndpointSubset
     public struct EndpointSubset: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 188) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 189) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -2801,7 +2869,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.Endpoints
     public struct Endpoints: BuiltInObject, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 189) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 190) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -2829,7 +2897,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.EndpointsList
     package struct EndpointsList: TypedMessage, FieldValue {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 190) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 191) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The version of the list, and where a further page of it begins.
@@ -2848,7 +2916,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.EnvFromSource
     public struct EnvFromSource: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 191) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 192) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -2883,7 +2951,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.EnvVar
     public struct EnvVar: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 192) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 193) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -2918,7 +2986,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.EnvVarSource
     public struct EnvVarSource: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 193) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 194) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -2967,7 +3035,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.EphemeralContainer
     public struct EphemeralContainer: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 194) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 195) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -3174,7 +3242,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.EphemeralContainerCommon
     public struct EphemeralContainerCommon: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 195) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 196) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -3369,7 +3437,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.EphemeralVolumeSource
     public struct EphemeralVolumeSource: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 196) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 197) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -3390,7 +3458,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.Event
     public struct Event: BuiltInObject, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 197) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 198) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -3509,7 +3577,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.EventList
     package struct EventList: TypedMessage, FieldValue {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 198) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 199) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The version of the list, and where a further page of it begins.
@@ -3528,7 +3596,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.EventSeries
     public struct EventSeries: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 199) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 200) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -3556,7 +3624,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.EventSource
     public struct EventSource: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 200) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 201) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -3580,11 +3648,39 @@ extension CoreV1 {
         }
     }
 
+    /// A controller that takes part when a pod's eviction is requested.
+    ///
+    /// k8s.io.api.core.v1.EvictionResponder
+    public struct EvictionResponder: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 202) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            name: String = "",
+            priority: Int32? = nil
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.name = name
+            self.priority = priority
+        }
+        /// The controller's name, with a domain as its prefix.
+        public var name: String {
+            get { self.underlying[1] }
+            set { self.underlying[1] = newValue }
+        }
+        /// Its rank among the pod's responders.
+        public var priority: Int32? {
+            get { self.underlying[optional: 2] }
+            set { self.underlying[optional: 2] = newValue }
+        }
+    }
+
     /// A command to run in the container. It succeeds with exit status 0.
     ///
     /// k8s.io.api.core.v1.ExecAction
     public struct ExecAction: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 201) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 203) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -3605,7 +3701,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.FCVolumeSource
     public struct FCVolumeSource: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 202) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 204) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -3655,7 +3751,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.FileKeySelector
     public struct FileKeySelector: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 203) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 205) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -3697,7 +3793,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.FlexPersistentVolumeSource
     public struct FlexPersistentVolumeSource: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 204) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 206) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -3747,7 +3843,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.FlexVolumeSource
     public struct FlexVolumeSource: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 205) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 207) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -3797,7 +3893,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.FlockerVolumeSource
     public struct FlockerVolumeSource: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 206) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 208) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -3825,7 +3921,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.GCEPersistentDiskVolumeSource
     public struct GCEPersistentDiskVolumeSource: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 207) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 209) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -3868,17 +3964,19 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.GRPCAction
     public struct GRPCAction: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 208) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 210) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
         @_disfavoredOverload public init(
             port: Int32 = 0,
-            service: String? = nil
+            service: String? = nil,
+            mode: CoreV1.GRPCActionMode? = nil
         ) {
             self.init(underlying: Message(Self.schema))
             self.port = port
             self.service = service
+            self.mode = mode
         }
         /// The port to ask at, 1 to 65535.
         public var port: Int32 {
@@ -3890,13 +3988,18 @@ extension CoreV1 {
             get { self.underlying[optional: 2] }
             set { self.underlying[optional: 2] = newValue }
         }
+        /// Plaintext or TLS.
+        public var mode: CoreV1.GRPCActionMode? {
+            get { self.underlying[optional: 3].map(CoreV1.GRPCActionMode.init(rawValue:)) }
+            set { self.underlying[optional: 3] = newValue?.rawValue }
+        }
     }
 
     /// A directory with a clone of a git repository. Deprecated: clone it in an init container.
     ///
     /// k8s.io.api.core.v1.GitRepoVolumeSource
     public struct GitRepoVolumeSource: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 209) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 211) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -3931,7 +4034,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.GlusterfsPersistentVolumeSource
     public struct GlusterfsPersistentVolumeSource: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 210) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 212) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -3973,7 +4076,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.GlusterfsVolumeSource
     public struct GlusterfsVolumeSource: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 211) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 213) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -4008,7 +4111,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.HTTPGetAction
     public struct HTTPGetAction: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 212) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 214) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -4017,7 +4120,8 @@ extension CoreV1 {
             port: IntStr.IntOrString = .init(),
             host: String = "",
             scheme: CoreV1.URIScheme = .unset,
-            httpHeaders: [CoreV1.HTTPHeader] = []
+            httpHeaders: [CoreV1.HTTPHeader] = [],
+            `protocol`: CoreV1.HTTPGetActionProtocol? = nil
         ) {
             self.init(underlying: Message(Self.schema))
             self.path = path
@@ -4025,6 +4129,7 @@ extension CoreV1 {
             self.host = host
             self.scheme = scheme
             self.httpHeaders = httpHeaders
+            self.`protocol` = `protocol`
         }
         /// The path to ask for; / by default.
         public var path: String {
@@ -4051,13 +4156,18 @@ extension CoreV1 {
             get { self.underlying[list: 5] }
             set { self.underlying[list: 5] = newValue }
         }
+        /// HTTP1, or HTTP2 without TLS.
+        public var `protocol`: CoreV1.HTTPGetActionProtocol? {
+            get { self.underlying[optional: 6].map(CoreV1.HTTPGetActionProtocol.init(rawValue:)) }
+            set { self.underlying[optional: 6] = newValue?.rawValue }
+        }
     }
 
     /// One header of a request.
     ///
     /// k8s.io.api.core.v1.HTTPHeader
     public struct HTTPHeader: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 213) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 215) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -4085,7 +4195,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.HostAlias
     public struct HostAlias: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 214) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 216) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -4113,7 +4223,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.HostIP
     public struct HostIP: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 215) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 217) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -4134,7 +4244,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.HostPathVolumeSource
     public struct HostPathVolumeSource: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 216) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 218) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -4163,7 +4273,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.ISCSIPersistentVolumeSource
     public struct ISCSIPersistentVolumeSource: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 217) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 219) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -4255,7 +4365,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.ISCSIVolumeSource
     public struct ISCSIVolumeSource: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 218) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 220) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -4347,7 +4457,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.ImageVolumeSource
     public struct ImageVolumeSource: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 219) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 221) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -4376,7 +4486,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.ImageVolumeStatus
     public struct ImageVolumeStatus: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 220) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 222) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -4397,19 +4507,21 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.KeyToPath
     public struct KeyToPath: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 221) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 223) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
         @_disfavoredOverload public init(
             key: String = "",
             path: String = "",
-            mode: Int32? = nil
+            mode: Int32? = nil,
+            user: Int64? = nil
         ) {
             self.init(underlying: Message(Self.schema))
             self.key = key
             self.path = path
             self.mode = mode
+            self.user = user
         }
         /// The entry's key.
         public var key: String {
@@ -4426,13 +4538,18 @@ extension CoreV1 {
             get { self.underlying[optional: 3] }
             set { self.underlying[optional: 3] = newValue }
         }
+        /// The user ID that owns the file.
+        public var user: Int64? {
+            get { self.underlying[optional: 4] }
+            set { self.underlying[optional: 4] = newValue }
+        }
     }
 
     /// What to do at a container's start and end.
     ///
     /// k8s.io.api.core.v1.Lifecycle
     public struct Lifecycle: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 222) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 224) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -4467,7 +4584,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.LifecycleHandler
     public struct LifecycleHandler: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 223) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 225) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -4509,7 +4626,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.LimitRange
     public struct LimitRange: BuiltInObject, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 224) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 226) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -4537,7 +4654,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.LimitRangeItem
     public struct LimitRangeItem: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 225) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 227) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -4593,7 +4710,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.LimitRangeList
     package struct LimitRangeList: TypedMessage, FieldValue {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 226) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 228) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The version of the list, and where a further page of it begins.
@@ -4612,7 +4729,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.LimitRangeSpec
     public struct LimitRangeSpec: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 227) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 229) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -4633,7 +4750,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.LinuxContainerUser
     public struct LinuxContainerUser: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 228) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 230) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -4666,7 +4783,7 @@ extension CoreV1 {
 
     /// k8s.io.api.core.v1.List
     package struct List: TypedMessage, FieldValue {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 229) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 231) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The version of the list, and where a further page of it begins.
@@ -4685,7 +4802,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.LoadBalancerIngress
     public struct LoadBalancerIngress: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 230) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 232) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -4727,7 +4844,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.LoadBalancerStatus
     public struct LoadBalancerStatus: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 231) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 233) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -4748,7 +4865,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.LocalObjectReference
     public struct LocalObjectReference: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 232) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 234) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -4769,7 +4886,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.LocalVolumeSource
     public struct LocalVolumeSource: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 233) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 235) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -4797,7 +4914,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.ModifyVolumeStatus
     public struct ModifyVolumeStatus: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 234) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 236) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -4825,7 +4942,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.NFSVolumeSource
     public struct NFSVolumeSource: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 235) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 237) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -4860,7 +4977,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.Namespace
     public struct Namespace: BuiltInObject, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 236) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 238) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -4895,7 +5012,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.NamespaceCondition
     public struct NamespaceCondition: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 237) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 239) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -4944,7 +5061,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.NamespaceList
     package struct NamespaceList: TypedMessage, FieldValue {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 238) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 240) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The version of the list, and where a further page of it begins.
@@ -4963,7 +5080,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.NamespaceSpec
     public struct NamespaceSpec: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 239) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 241) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -4984,7 +5101,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.NamespaceStatus
     public struct NamespaceStatus: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 240) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 242) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -5012,7 +5129,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.Node
     public struct Node: BuiltInObject, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 241) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 243) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -5047,7 +5164,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.NodeAddress
     public struct NodeAddress: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 242) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 244) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -5075,7 +5192,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.NodeAffinity
     public struct NodeAffinity: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 243) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 245) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -5099,23 +5216,88 @@ extension CoreV1 {
         }
     }
 
+    /// An amount of a node's resource that devices stand for.
+    ///
+    /// k8s.io.api.core.v1.NodeAllocatableMappedResources
+    public struct NodeAllocatableMappedResources: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 246) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            name: String = "",
+            quantity: Resource.Quantity? = nil
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.name = name
+            self.quantity = quantity
+        }
+        /// The resource, such as cpu.
+        public var name: String {
+            get { self.underlying[1] }
+            set { self.underlying[1] = newValue }
+        }
+        /// The amount.
+        public var quantity: Resource.Quantity? {
+            get { self.underlying[optional: 2] }
+            set { self.underlying[optional: 2] = newValue }
+        }
+    }
+
+    /// An amount of a node's resource that using devices costs.
+    ///
+    /// k8s.io.api.core.v1.NodeAllocatableOverheadResources
+    public struct NodeAllocatableOverheadResources: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 247) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            name: String = "",
+            perPod: Resource.Quantity? = nil,
+            perContainer: Resource.Quantity? = nil
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.name = name
+            self.perPod = perPod
+            self.perContainer = perContainer
+        }
+        /// The resource, such as memory.
+        public var name: String {
+            get { self.underlying[1] }
+            set { self.underlying[1] = newValue }
+        }
+        /// The amount for the pod.
+        public var perPod: Resource.Quantity? {
+            get { self.underlying[optional: 2] }
+            set { self.underlying[optional: 2] = newValue }
+        }
+        /// The amount for each container that uses the claim.
+        public var perContainer: Resource.Quantity? {
+            get { self.underlying[optional: 3] }
+            set { self.underlying[optional: 3] = newValue }
+        }
+    }
+
     /// The node's own resources that one ResourceClaim takes.
     ///
     /// k8s.io.api.core.v1.NodeAllocatableResourceClaimStatus
     public struct NodeAllocatableResourceClaimStatus: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 244) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 248) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
         @_disfavoredOverload public init(
             resourceClaimName: String = "",
             containers: [String] = [],
-            resources: [String: Resource.Quantity] = [:]
+            mapping: [CoreV1.NodeAllocatableMappedResources] = [],
+            overhead: [CoreV1.NodeAllocatableOverheadResources] = []
         ) {
             self.init(underlying: Message(Self.schema))
             self.resourceClaimName = resourceClaimName
             self.containers = containers
-            self.resources = resources
+            self.mapping = mapping
+            self.overhead = overhead
         }
         /// The name of the claim.
         public var resourceClaimName: String {
@@ -5127,10 +5309,15 @@ extension CoreV1 {
             get { self.underlying[list: 2] }
             set { self.underlying[list: 2] = newValue }
         }
-        /// The amounts, by resource.
-        public var resources: [String: Resource.Quantity] {
-            get { self.underlying[map: 3] }
-            set { self.underlying[map: 3] = newValue }
+        /// The node's resources that the claim's devices stand for.
+        public var mapping: [CoreV1.NodeAllocatableMappedResources] {
+            get { self.underlying[list: 4] }
+            set { self.underlying[list: 4] = newValue }
+        }
+        /// The node's resources that using the claim's devices costs.
+        public var overhead: [CoreV1.NodeAllocatableOverheadResources] {
+            get { self.underlying[list: 5] }
+            set { self.underlying[list: 5] = newValue }
         }
     }
 
@@ -5138,7 +5325,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.NodeCondition
     public struct NodeCondition: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 245) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 249) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -5194,7 +5381,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.NodeConfigSource
     public struct NodeConfigSource: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 246) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 250) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -5215,7 +5402,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.NodeConfigStatus
     public struct NodeConfigStatus: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 247) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 251) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -5257,7 +5444,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.NodeDaemonEndpoints
     public struct NodeDaemonEndpoints: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 248) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 252) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -5278,7 +5465,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.NodeFeatures
     public struct NodeFeatures: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 249) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 253) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -5299,7 +5486,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.NodeList
     package struct NodeList: TypedMessage, FieldValue {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 250) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 254) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The version of the list, and where a further page of it begins.
@@ -5314,11 +5501,32 @@ extension CoreV1 {
         }
     }
 
+    /// Limits on preempting a node's pods.
+    ///
+    /// k8s.io.api.core.v1.NodePodPreemptionPolicy
+    public struct NodePodPreemptionPolicy: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 255) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            disableResizePreemption: [String] = []
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.disableResizePreemption = disableResizePreemption
+        }
+        /// The names of those who object to preemption for the sake of a resize.
+        public var disableResizePreemption: [String] {
+            get { self.underlying[list: 1] }
+            set { self.underlying[list: 1] = newValue }
+        }
+    }
+
     /// What a request that is passed on to a node is told.
     ///
     /// k8s.io.api.core.v1.NodeProxyOptions
     package struct NodeProxyOptions: TypedMessage, FieldValue {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 251) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 256) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The path on the node's kubelet that is asked for.
@@ -5332,7 +5540,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.NodeRuntimeHandler
     public struct NodeRuntimeHandler: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 252) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 257) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -5360,7 +5568,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.NodeRuntimeHandlerFeatures
     public struct NodeRuntimeHandlerFeatures: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 253) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 258) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -5388,7 +5596,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.NodeSelector
     public struct NodeSelector: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 254) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 259) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -5409,7 +5617,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.NodeSelectorRequirement
     public struct NodeSelectorRequirement: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 255) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 260) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -5444,7 +5652,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.NodeSelectorTerm
     public struct NodeSelectorTerm: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 256) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 261) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -5472,7 +5680,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.NodeSpec
     public struct NodeSpec: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 257) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 262) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -5483,7 +5691,8 @@ extension CoreV1 {
             unschedulable: Bool = false,
             taints: [CoreV1.Taint] = [],
             configSource: CoreV1.NodeConfigSource? = nil,
-            externalID: String = ""
+            externalID: String = "",
+            podPreemptionPolicy: CoreV1.NodePodPreemptionPolicy? = nil
         ) {
             self.init(underlying: Message(Self.schema))
             self.podCIDR = podCIDR
@@ -5493,6 +5702,7 @@ extension CoreV1 {
             self.taints = taints
             self.configSource = configSource
             self.externalID = externalID
+            self.podPreemptionPolicy = podPreemptionPolicy
         }
         /// The network that the node's pods get addresses from.
         public var podCIDR: String {
@@ -5529,13 +5739,18 @@ extension CoreV1 {
             get { self.underlying[list: 7] }
             set { self.underlying[list: 7] = newValue }
         }
+        /// Limits on preempting the node's pods.
+        public var podPreemptionPolicy: CoreV1.NodePodPreemptionPolicy? {
+            get { self.underlying[optional: 8] }
+            set { self.underlying[optional: 8] = newValue }
+        }
     }
 
     /// What a node has, and how it is.
     ///
     /// k8s.io.api.core.v1.NodeStatus
     public struct NodeStatus: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 258) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 263) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -5647,7 +5862,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.NodeSwapStatus
     public struct NodeSwapStatus: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 259) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 264) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -5668,7 +5883,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.NodeSystemInfo
     public struct NodeSystemInfo: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 260) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 265) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -5683,7 +5898,8 @@ extension CoreV1 {
             kubeProxyVersion: String = "",
             operatingSystem: String = "",
             architecture: String = "",
-            swap: CoreV1.NodeSwapStatus? = nil
+            swap: CoreV1.NodeSwapStatus? = nil,
+            runningInUserNamespace: Bool? = nil
         ) {
             self.init(underlying: Message(Self.schema))
             self.machineID = machineID
@@ -5697,6 +5913,7 @@ extension CoreV1 {
             self.operatingSystem = operatingSystem
             self.architecture = architecture
             self.swap = swap
+            self.runningInUserNamespace = runningInUserNamespace
         }
         /// The machine's identifier from /etc/machine-id.
         public var machineID: String {
@@ -5753,13 +5970,18 @@ extension CoreV1 {
             get { self.underlying[optional: 11] }
             set { self.underlying[optional: 11] = newValue }
         }
+        /// Whether the kubelet runs in a user namespace.
+        public var runningInUserNamespace: Bool? {
+            get { self.underlying[optional: 12] }
+            set { self.underlying[optional: 12] = newValue }
+        }
     }
 
     /// A field of an object.
     ///
     /// k8s.io.api.core.v1.ObjectFieldSelector
     public struct ObjectFieldSelector: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 261) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 266) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -5787,7 +6009,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.ObjectReference
     public struct ObjectReference: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 262) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 267) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -5850,7 +6072,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.PersistentVolume
     public struct PersistentVolume: BuiltInObject, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 263) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 268) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -5885,7 +6107,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.PersistentVolumeClaim
     public struct PersistentVolumeClaim: BuiltInObject, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 264) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 269) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -5920,7 +6142,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.PersistentVolumeClaimCondition
     public struct PersistentVolumeClaimCondition: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 265) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 270) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -5976,7 +6198,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.PersistentVolumeClaimList
     package struct PersistentVolumeClaimList: TypedMessage, FieldValue {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 266) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 271) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The version of the list, and where a further page of it begins.
@@ -5995,7 +6217,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.PersistentVolumeClaimSpec
     public struct PersistentVolumeClaimSpec: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 267) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 272) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -6073,7 +6295,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.PersistentVolumeClaimStatus
     public struct PersistentVolumeClaimStatus: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 268) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 273) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -6085,7 +6307,8 @@ extension CoreV1 {
             allocatedResources: [String: Resource.Quantity] = [:],
             allocatedResourceStatuses: [String: String] = [:],
             currentVolumeAttributesClassName: String? = nil,
-            modifyVolumeStatus: CoreV1.ModifyVolumeStatus? = nil
+            modifyVolumeStatus: CoreV1.ModifyVolumeStatus? = nil,
+            healthStatus: CoreV1.VolumeHealthStatus? = nil
         ) {
             self.init(underlying: Message(Self.schema))
             self.phase = phase
@@ -6096,6 +6319,7 @@ extension CoreV1 {
             self.allocatedResourceStatuses = allocatedResourceStatuses
             self.currentVolumeAttributesClassName = currentVolumeAttributesClassName
             self.modifyVolumeStatus = modifyVolumeStatus
+            self.healthStatus = healthStatus
         }
         /// Pending, Bound, or Lost when the volume is gone.
         public var phase: CoreV1.PersistentVolumeClaimPhase {
@@ -6137,13 +6361,18 @@ extension CoreV1 {
             get { self.underlying[optional: 9] }
             set { self.underlying[optional: 9] = newValue }
         }
+        /// The health of the volume.
+        public var healthStatus: CoreV1.VolumeHealthStatus? {
+            get { self.underlying[optional: 10] }
+            set { self.underlying[optional: 10] = newValue }
+        }
     }
 
     /// What claims are made from.
     ///
     /// k8s.io.api.core.v1.PersistentVolumeClaimTemplate
     public struct PersistentVolumeClaimTemplate: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 269) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 274) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -6171,7 +6400,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.PersistentVolumeClaimVolumeSource
     public struct PersistentVolumeClaimVolumeSource: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 270) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 275) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -6199,7 +6428,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.PersistentVolumeList
     package struct PersistentVolumeList: TypedMessage, FieldValue {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 271) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 276) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The version of the list, and where a further page of it begins.
@@ -6218,7 +6447,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.PersistentVolumeSource
     public struct PersistentVolumeSource: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 272) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 277) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -6386,7 +6615,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.PersistentVolumeSpec
     public struct PersistentVolumeSpec: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 273) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 278) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -6623,7 +6852,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.PersistentVolumeStatus
     public struct PersistentVolumeStatus: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 274) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 279) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -6665,7 +6894,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.PhotonPersistentDiskVolumeSource
     public struct PhotonPersistentDiskVolumeSource: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 275) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 280) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -6694,7 +6923,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.Pod
     public struct Pod: BuiltInObject, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 276) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 281) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -6729,7 +6958,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.PodAffinity
     public struct PodAffinity: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 277) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 282) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -6757,7 +6986,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.PodAffinityTerm
     public struct PodAffinityTerm: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 278) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 283) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -6813,7 +7042,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.PodAntiAffinity
     public struct PodAntiAffinity: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 279) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 284) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -6841,7 +7070,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.PodAttachOptions
     package struct PodAttachOptions: TypedMessage, FieldValue {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 280) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 285) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// Whether what the client sends goes to the container's standard input. The default is false.
@@ -6876,7 +7105,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.PodCertificateProjection
     public struct PodCertificateProjection: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 281) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 286) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -6887,7 +7116,8 @@ extension CoreV1 {
             credentialBundlePath: String = "",
             keyPath: String = "",
             certificateChainPath: String = "",
-            userAnnotations: [String: String] = [:]
+            userAnnotations: [String: String] = [:],
+            user: Int64? = nil
         ) {
             self.init(underlying: Message(Self.schema))
             self.signerName = signerName
@@ -6897,6 +7127,7 @@ extension CoreV1 {
             self.keyPath = keyPath
             self.certificateChainPath = certificateChainPath
             self.userAnnotations = userAnnotations
+            self.user = user
         }
         /// The signer that is asked for the certificate.
         public var signerName: String {
@@ -6933,13 +7164,18 @@ extension CoreV1 {
             get { self.underlying[map: 7] }
             set { self.underlying[map: 7] = newValue }
         }
+        /// The user ID that owns the files.
+        public var user: Int64? {
+            get { self.underlying[optional: 8] }
+            set { self.underlying[optional: 8] = newValue }
+        }
     }
 
     /// One observation about the state of a Pod.
     ///
     /// k8s.io.api.core.v1.PodCondition
     public struct PodCondition: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 282) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 287) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -7002,7 +7238,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.PodDNSConfig
     public struct PodDNSConfig: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 283) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 288) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -7037,7 +7273,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.PodDNSConfigOption
     public struct PodDNSConfigOption: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 284) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 289) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -7065,7 +7301,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.PodExecOptions
     package struct PodExecOptions: TypedMessage, FieldValue {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 285) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 290) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// Whether what the client sends goes to the command's standard input. The default is false.
@@ -7104,7 +7340,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.PodExtendedResourceClaimStatus
     public struct PodExtendedResourceClaimStatus: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 286) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 291) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -7132,7 +7368,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.PodIP
     public struct PodIP: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 287) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 292) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -7153,7 +7389,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.PodList
     package struct PodList: TypedMessage, FieldValue {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 288) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 293) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The version of the list, and where a further page of it begins.
@@ -7170,7 +7406,7 @@ extension CoreV1 {
 
     /// k8s.io.api.core.v1.PodLogOptions
     package struct PodLogOptions: TypedMessage, FieldValue {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 289) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 294) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var container: String {
@@ -7219,7 +7455,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.PodOS
     public struct PodOS: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 290) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 295) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -7240,7 +7476,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.PodPortForwardOptions
     package struct PodPortForwardOptions: TypedMessage, FieldValue {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 291) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 296) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The ports, needed where forwarding runs over WebSockets.
@@ -7254,7 +7490,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.PodProxyOptions
     package struct PodProxyOptions: TypedMessage, FieldValue {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 292) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 297) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The path in the pod that is asked for.
@@ -7268,7 +7504,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.PodReadinessGate
     public struct PodReadinessGate: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 293) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 298) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -7289,7 +7525,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.PodResourceClaim
     public struct PodResourceClaim: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 294) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 299) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -7324,7 +7560,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.PodResourceClaimStatus
     public struct PodResourceClaimStatus: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 295) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 300) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -7352,7 +7588,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.PodSchedulingGate
     public struct PodSchedulingGate: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 296) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 301) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -7373,7 +7609,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.PodSchedulingGroup
     public struct PodSchedulingGroup: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 297) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 302) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -7394,7 +7630,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.PodSecurityContext
     public struct PodSecurityContext: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 298) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 303) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -7498,7 +7734,7 @@ extension CoreV1 {
 
     /// k8s.io.api.core.v1.PodSignature
     package struct PodSignature: TypedMessage, FieldValue {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 299) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 304) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var podController: MetaV1.OwnerReference? {
@@ -7511,7 +7747,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.PodSpec
     public struct PodSpec: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 300) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 305) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -7557,7 +7793,8 @@ extension CoreV1 {
             resourceClaims: [CoreV1.PodResourceClaim] = [],
             resources: CoreV1.ResourceRequirements? = nil,
             hostnameOverride: String? = nil,
-            schedulingGroup: CoreV1.PodSchedulingGroup? = nil
+            schedulingGroup: CoreV1.PodSchedulingGroup? = nil,
+            evictionResponders: [CoreV1.EvictionResponder] = []
         ) {
             self.init(underlying: Message(Self.schema))
             self.volumes = volumes
@@ -7602,6 +7839,7 @@ extension CoreV1 {
             self.resources = resources
             self.hostnameOverride = hostnameOverride
             self.schedulingGroup = schedulingGroup
+            self.evictionResponders = evictionResponders
         }
         /// The volumes that containers can mount.
         public var volumes: [CoreV1.Volume] {
@@ -7818,13 +8056,18 @@ extension CoreV1 {
             get { self.underlying[optional: 43] }
             set { self.underlying[optional: 43] = newValue }
         }
+        /// The controllers that take part when the pod's eviction is requested.
+        public var evictionResponders: [CoreV1.EvictionResponder] {
+            get { self.underlying[list: 44] }
+            set { self.underlying[list: 44] = newValue }
+        }
     }
 
     /// How a pod and its containers are.
     ///
     /// k8s.io.api.core.v1.PodStatus
     public struct PodStatus: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 301) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 306) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -7849,7 +8092,8 @@ extension CoreV1 {
             extendedResourceClaimStatus: CoreV1.PodExtendedResourceClaimStatus? = nil,
             allocatedResources: [String: Resource.Quantity] = [:],
             resources: CoreV1.ResourceRequirements? = nil,
-            nodeAllocatableResourceClaimStatuses: [CoreV1.NodeAllocatableResourceClaimStatus] = []
+            nodeAllocatableResourceClaimStatuses: [CoreV1.NodeAllocatableResourceClaimStatus] = [],
+            volumeHealth: [CoreV1.PodVolumeHealth] = []
         ) {
             self.init(underlying: Message(Self.schema))
             self.observedGeneration = observedGeneration
@@ -7873,6 +8117,7 @@ extension CoreV1 {
             self.allocatedResources = allocatedResources
             self.resources = resources
             self.nodeAllocatableResourceClaimStatuses = nodeAllocatableResourceClaimStatuses
+            self.volumeHealth = volumeHealth
         }
         /// Pending, Running, Succeeded (all containers ended well), Failed or Unknown.
         public var phase: CoreV1.PodPhase {
@@ -7980,22 +8225,10 @@ extension CoreV1 {
             get { self.underlying[list: 21] }
             set { self.underlying[list: 21] = newValue }
         }
-    }
-
-    /// k8s.io.api.core.v1.PodStatusResult
-    package struct PodStatusResult: TypedMessage, FieldValue {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 302) }
-        package var underlying: Message
-        package init(underlying: Message) { self.underlying = underlying }
-        /// The object's name, namespace, labels, annotations and what the server keeps about it.
-        package var metadata: MetaV1.ObjectMeta {
-            get { self.underlying[1] }
-            set { self.underlying[1] = newValue }
-        }
-        /// The state that was last observed. It is written by controllers; users only read it.
-        package var status: CoreV1.PodStatus {
-            get { self.underlying[2] }
-            set { self.underlying[2] = newValue }
+        /// The health of the pod's volumes.
+        public var volumeHealth: [CoreV1.PodVolumeHealth] {
+            get { self.underlying[list: 22] }
+            set { self.underlying[list: 22] = newValue }
         }
     }
 
@@ -8003,7 +8236,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.PodTemplate
     public struct PodTemplate: BuiltInObject, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 303) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 307) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -8031,7 +8264,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.PodTemplateList
     package struct PodTemplateList: TypedMessage, FieldValue {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 304) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 308) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The version of the list, and where a further page of it begins.
@@ -8050,7 +8283,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.PodTemplateSpec
     public struct PodTemplateSpec: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 305) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 309) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -8074,11 +8307,46 @@ extension CoreV1 {
         }
     }
 
+    /// The health of one of a pod's volumes, as its node sees it.
+    ///
+    /// k8s.io.api.core.v1.PodVolumeHealth
+    public struct PodVolumeHealth: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 310) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            name: String = "",
+            healthConditions: [CoreV1.VolumeHealthCondition] = [],
+            lastTransitionTime: MetaV1.Time = .init()
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.name = name
+            self.healthConditions = healthConditions
+            self.lastTransitionTime = lastTransitionTime
+        }
+        /// The name of the volume in the pod's spec.
+        public var name: String {
+            get { self.underlying[1] }
+            set { self.underlying[1] = newValue }
+        }
+        /// The problems. A healthy volume has none.
+        public var healthConditions: [CoreV1.VolumeHealthCondition] {
+            get { self.underlying[list: 2] }
+            set { self.underlying[list: 2] = newValue }
+        }
+        /// When the problems last changed.
+        public var lastTransitionTime: MetaV1.Time {
+            get { self.underlying[3] }
+            set { self.underlying[3] = newValue }
+        }
+    }
+
     /// How one port of a load balancer is.
     ///
     /// k8s.io.api.core.v1.PortStatus
     public struct PortStatus: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 306) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 311) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -8113,7 +8381,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.PortworxVolumeSource
     public struct PortworxVolumeSource: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 307) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 312) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -8147,7 +8415,7 @@ extension CoreV1 {
 
     /// k8s.io.api.core.v1.Preconditions
     package struct Preconditions: TypedMessage, FieldValue {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 308) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 313) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var uid: String? {
@@ -8158,7 +8426,7 @@ extension CoreV1 {
 
     /// k8s.io.api.core.v1.PreferAvoidPodsEntry
     package struct PreferAvoidPodsEntry: TypedMessage, FieldValue {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 309) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 314) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var podSignature: CoreV1.PodSignature {
@@ -8183,7 +8451,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.PreferredSchedulingTerm
     public struct PreferredSchedulingTerm: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 310) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 315) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -8211,7 +8479,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.Probe
     public struct Probe: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 311) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 316) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -8300,7 +8568,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.ProbeHandler
     public struct ProbeHandler: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 312) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 317) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -8342,17 +8610,19 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.ProjectedVolumeSource
     public struct ProjectedVolumeSource: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 313) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 318) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
         @_disfavoredOverload public init(
             sources: [CoreV1.VolumeProjection] = [],
-            defaultMode: Int32? = nil
+            defaultMode: Int32? = nil,
+            defaultUser: Int64? = nil
         ) {
             self.init(underlying: Message(Self.schema))
             self.sources = sources
             self.defaultMode = defaultMode
+            self.defaultUser = defaultUser
         }
         /// The sources. No two may write to the same path.
         public var sources: [CoreV1.VolumeProjection] {
@@ -8365,13 +8635,18 @@ extension CoreV1 {
             get { self.underlying[optional: 2] }
             set { self.underlying[optional: 2] = newValue }
         }
+        /// The user ID that owns the files, unless one names its own.
+        public var defaultUser: Int64? {
+            get { self.underlying[optional: 3] }
+            set { self.underlying[optional: 3] = newValue }
+        }
     }
 
     /// A volume of Quobyte.
     ///
     /// k8s.io.api.core.v1.QuobyteVolumeSource
     public struct QuobyteVolumeSource: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 314) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 319) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -8427,7 +8702,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.RBDPersistentVolumeSource
     public struct RBDPersistentVolumeSource: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 315) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 320) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -8498,7 +8773,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.RBDVolumeSource
     public struct RBDVolumeSource: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 316) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 321) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -8567,7 +8842,7 @@ extension CoreV1 {
 
     /// k8s.io.api.core.v1.RangeAllocation
     package struct RangeAllocation: TypedMessage, FieldValue {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 317) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 322) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The object's name, namespace, labels, annotations and what the server keeps about it.
@@ -8589,7 +8864,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.ReplicationController
     public struct ReplicationController: BuiltInObject, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 318) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 323) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -8624,7 +8899,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.ReplicationControllerCondition
     public struct ReplicationControllerCondition: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 319) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 324) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -8673,7 +8948,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.ReplicationControllerList
     package struct ReplicationControllerList: TypedMessage, FieldValue {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 320) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 325) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The version of the list, and where a further page of it begins.
@@ -8692,7 +8967,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.ReplicationControllerSpec
     public struct ReplicationControllerSpec: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 321) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 326) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -8735,7 +9010,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.ReplicationControllerStatus
     public struct ReplicationControllerStatus: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 322) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 327) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -8791,7 +9066,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.ResourceClaim
     public struct ResourceClaim: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 323) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 328) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -8819,7 +9094,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.ResourceFieldSelector
     public struct ResourceFieldSelector: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 324) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 329) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -8854,7 +9129,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.ResourceHealth
     public struct ResourceHealth: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 325) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 330) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -8889,7 +9164,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.ResourceQuota
     public struct ResourceQuota: BuiltInObject, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 326) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 331) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -8924,7 +9199,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.ResourceQuotaList
     package struct ResourceQuotaList: TypedMessage, FieldValue {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 327) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 332) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The version of the list, and where a further page of it begins.
@@ -8943,7 +9218,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.ResourceQuotaSpec
     public struct ResourceQuotaSpec: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 328) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 333) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -8979,7 +9254,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.ResourceQuotaStatus
     public struct ResourceQuotaStatus: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 329) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 334) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -9007,7 +9282,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.ResourceRequirements
     public struct ResourceRequirements: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 330) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 335) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -9043,7 +9318,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.ResourceStatus
     public struct ResourceStatus: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 331) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 336) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -9071,7 +9346,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.SELinuxOptions
     public struct SELinuxOptions: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 332) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 337) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -9113,7 +9388,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.ScaleIOPersistentVolumeSource
     public struct ScaleIOPersistentVolumeSource: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 333) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 338) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -9197,7 +9472,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.ScaleIOVolumeSource
     public struct ScaleIOVolumeSource: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 334) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 339) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -9281,7 +9556,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.ScopeSelector
     public struct ScopeSelector: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 335) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 340) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -9302,7 +9577,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.ScopedResourceSelectorRequirement
     public struct ScopedResourceSelectorRequirement: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 336) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 341) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -9337,7 +9612,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.SeccompProfile
     public struct SeccompProfile: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 337) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 342) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -9366,7 +9641,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.Secret
     public struct Secret: BuiltInObject, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 338) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 343) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -9416,7 +9691,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.SecretEnvSource
     public struct SecretEnvSource: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 339) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 344) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -9449,7 +9724,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.SecretKeySelector
     public struct SecretKeySelector: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 340) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 345) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -9489,7 +9764,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.SecretList
     package struct SecretList: TypedMessage, FieldValue {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 341) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 346) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The version of the list, and where a further page of it begins.
@@ -9508,7 +9783,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.SecretProjection
     public struct SecretProjection: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 342) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 347) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -9548,7 +9823,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.SecretReference
     public struct SecretReference: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 343) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 348) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -9576,7 +9851,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.SecretVolumeSource
     public struct SecretVolumeSource: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 344) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 349) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -9584,13 +9859,15 @@ extension CoreV1 {
             secretName: String = "",
             items: [CoreV1.KeyToPath] = [],
             defaultMode: Int32? = nil,
-            optional: Bool? = nil
+            optional: Bool? = nil,
+            defaultUser: Int64? = nil
         ) {
             self.init(underlying: Message(Self.schema))
             self.secretName = secretName
             self.items = items
             self.defaultMode = defaultMode
             self.optional = optional
+            self.defaultUser = defaultUser
         }
         /// The Secret, in the pod's namespace.
         public var secretName: String {
@@ -9613,13 +9890,18 @@ extension CoreV1 {
             get { self.underlying[optional: 4] }
             set { self.underlying[optional: 4] = newValue }
         }
+        /// The user ID that owns the files, unless one names its own.
+        public var defaultUser: Int64? {
+            get { self.underlying[optional: 5] }
+            set { self.underlying[optional: 5] = newValue }
+        }
     }
 
     /// Rights and limits of a container. They go before the pod's own.
     ///
     /// k8s.io.api.core.v1.SecurityContext
     public struct SecurityContext: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 345) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 350) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -9716,7 +9998,7 @@ extension CoreV1 {
 
     /// k8s.io.api.core.v1.SerializedReference
     package struct SerializedReference: TypedMessage, FieldValue {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 346) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 351) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var reference: CoreV1.ObjectReference {
@@ -9729,7 +10011,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.Service
     public struct Service: BuiltInObject, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 347) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 352) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -9764,7 +10046,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.ServiceAccount
     public struct ServiceAccount: BuiltInObject, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 348) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 353) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -9807,7 +10089,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.ServiceAccountList
     package struct ServiceAccountList: TypedMessage, FieldValue {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 349) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 354) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The version of the list, and where a further page of it begins.
@@ -9826,19 +10108,21 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.ServiceAccountTokenProjection
     public struct ServiceAccountTokenProjection: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 350) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 355) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
         @_disfavoredOverload public init(
             audience: String = "",
             expirationSeconds: Int64? = nil,
-            path: String = ""
+            path: String = "",
+            user: Int64? = nil
         ) {
             self.init(underlying: Message(Self.schema))
             self.audience = audience
             self.expirationSeconds = expirationSeconds
             self.path = path
+            self.user = user
         }
         /// Who the token is for. The API server by default.
         public var audience: String {
@@ -9855,13 +10139,18 @@ extension CoreV1 {
             get { self.underlying[3] }
             set { self.underlying[3] = newValue }
         }
+        /// The user ID that owns the file.
+        public var user: Int64? {
+            get { self.underlying[optional: 4] }
+            set { self.underlying[optional: 4] = newValue }
+        }
     }
 
     /// A list of Service objects.
     ///
     /// k8s.io.api.core.v1.ServiceList
     package struct ServiceList: TypedMessage, FieldValue {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 351) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 356) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The version of the list, and where a further page of it begins.
@@ -9880,7 +10169,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.ServicePort
     public struct ServicePort: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 352) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 357) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -9937,7 +10226,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.ServiceProxyOptions
     package struct ServiceProxyOptions: TypedMessage, FieldValue {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 353) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 358) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The path below the service that is asked for; one of its endpoints answers.
@@ -9951,7 +10240,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.ServiceSpec
     public struct ServiceSpec: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 354) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 359) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -10109,7 +10398,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.ServiceStatus
     public struct ServiceStatus: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 355) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 360) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -10137,7 +10426,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.SessionAffinityConfig
     public struct SessionAffinityConfig: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 356) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 361) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -10158,7 +10447,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.SleepAction
     public struct SleepAction: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 357) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 362) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -10179,7 +10468,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.StorageOSPersistentVolumeSource
     public struct StorageOSPersistentVolumeSource: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 358) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 363) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -10229,7 +10518,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.StorageOSVolumeSource
     public struct StorageOSVolumeSource: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 359) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 364) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -10279,7 +10568,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.Sysctl
     public struct Sysctl: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 360) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 365) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -10307,7 +10596,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.TCPSocketAction
     public struct TCPSocketAction: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 361) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 366) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -10335,7 +10624,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.Taint
     public struct Taint: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 362) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 367) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -10377,7 +10666,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.Toleration
     public struct Toleration: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 363) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 368) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -10426,7 +10715,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.TopologySelectorLabelRequirement
     public struct TopologySelectorLabelRequirement: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 364) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 369) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -10454,7 +10743,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.TopologySelectorTerm
     public struct TopologySelectorTerm: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 365) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 370) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -10475,7 +10764,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.TopologySpreadConstraint
     public struct TopologySpreadConstraint: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 366) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 371) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -10546,7 +10835,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.TypedLocalObjectReference
     public struct TypedLocalObjectReference: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 367) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 372) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -10581,7 +10870,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.TypedObjectReference
     public struct TypedObjectReference: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 368) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 373) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -10623,7 +10912,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.Volume
     public struct Volume: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 369) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 374) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -10859,7 +11148,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.VolumeDevice
     public struct VolumeDevice: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 370) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 375) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -10883,11 +11172,74 @@ extension CoreV1 {
         }
     }
 
+    /// A problem of a volume that its CSI driver reports.
+    ///
+    /// k8s.io.api.core.v1.VolumeHealthCondition
+    public struct VolumeHealthCondition: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 376) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            status: CoreV1.VolumeHealthConditionStatus = .unset,
+            reason: String = "",
+            message: String = ""
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.status = status
+            self.reason = reason
+            self.message = message
+        }
+        /// Inaccessible, DataLoss or Degraded.
+        public var status: CoreV1.VolumeHealthConditionStatus {
+            get { CoreV1.VolumeHealthConditionStatus(rawValue: self.underlying[1]) }
+            set { self.underlying[1] = newValue.rawValue }
+        }
+        /// One word in CamelCase, for programs, on the problem.
+        public var reason: String {
+            get { self.underlying[2] }
+            set { self.underlying[2] = newValue }
+        }
+        /// A sentence, for people, on the problem.
+        public var message: String {
+            get { self.underlying[3] }
+            set { self.underlying[3] = newValue }
+        }
+    }
+
+    /// The health of a claim's volume, as the driver's controller sees it.
+    ///
+    /// k8s.io.api.core.v1.VolumeHealthStatus
+    public struct VolumeHealthStatus: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 377) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            healthConditions: [CoreV1.VolumeHealthCondition] = [],
+            lastTransitionTime: MetaV1.Time = .init()
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.healthConditions = healthConditions
+            self.lastTransitionTime = lastTransitionTime
+        }
+        /// The problems. A healthy volume has none.
+        public var healthConditions: [CoreV1.VolumeHealthCondition] {
+            get { self.underlying[list: 1] }
+            set { self.underlying[list: 1] = newValue }
+        }
+        /// When the problems last changed.
+        public var lastTransitionTime: MetaV1.Time {
+            get { self.underlying[2] }
+            set { self.underlying[2] = newValue }
+        }
+    }
+
     /// A volume in a container's file system.
     ///
     /// k8s.io.api.core.v1.VolumeMount
     public struct VolumeMount: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 371) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 378) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -10898,7 +11250,8 @@ extension CoreV1 {
             mountPath: String = "",
             subPath: String = "",
             mountPropagation: CoreV1.MountPropagationMode? = nil,
-            subPathExpr: String = ""
+            subPathExpr: String = "",
+            bindMountOptions: [String] = []
         ) {
             self.init(underlying: Message(Self.schema))
             self.name = name
@@ -10908,6 +11261,7 @@ extension CoreV1 {
             self.subPath = subPath
             self.mountPropagation = mountPropagation
             self.subPathExpr = subPathExpr
+            self.bindMountOptions = bindMountOptions
         }
         /// The volume's name.
         public var name: String {
@@ -10945,13 +11299,18 @@ extension CoreV1 {
             get { self.underlying[optional: 7].map(CoreV1.RecursiveReadOnlyMode.init(rawValue:)) }
             set { self.underlying[optional: 7] = newValue?.rawValue }
         }
+        /// Options of the mount, out of noexec, nodev and nosuid.
+        public var bindMountOptions: [String] {
+            get { self.underlying[list: 8] }
+            set { self.underlying[list: 8] = newValue }
+        }
     }
 
     /// A volume in a running container.
     ///
     /// k8s.io.api.core.v1.VolumeMountStatus
     public struct VolumeMountStatus: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 372) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 379) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -11000,7 +11359,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.VolumeNodeAffinity
     public struct VolumeNodeAffinity: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 373) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 380) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -11021,7 +11380,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.VolumeProjection
     public struct VolumeProjection: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 374) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 381) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -11077,7 +11436,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.VolumeResourceRequirements
     public struct VolumeResourceRequirements: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 375) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 382) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -11105,7 +11464,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.VolumeSource
     public struct VolumeSource: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 376) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 383) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -11329,7 +11688,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.VolumeStatus
     public struct VolumeStatus: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 377) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 384) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -11350,7 +11709,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.VsphereVirtualDiskVolumeSource
     public struct VsphereVirtualDiskVolumeSource: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 378) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 385) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -11393,7 +11752,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.WeightedPodAffinityTerm
     public struct WeightedPodAffinityTerm: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 379) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 386) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -11421,7 +11780,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.WindowsSecurityContextOptions
     public struct WindowsSecurityContextOptions: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 380) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 387) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.

@@ -16,7 +16,7 @@ extension DiscoveryV1 {
     ///
     /// k8s.io.api.discovery.v1.Endpoint
     public struct Endpoint: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 509) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 533) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -86,7 +86,7 @@ extension DiscoveryV1 {
     ///
     /// k8s.io.api.discovery.v1.EndpointConditions
     public struct EndpointConditions: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 510) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 534) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -122,7 +122,7 @@ extension DiscoveryV1 {
     ///
     /// k8s.io.api.discovery.v1.EndpointHints
     public struct EndpointHints: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 511) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 535) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -150,7 +150,7 @@ extension DiscoveryV1 {
     ///
     /// k8s.io.api.discovery.v1.EndpointPort
     public struct EndpointPort: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 512) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 536) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -192,7 +192,7 @@ extension DiscoveryV1 {
     ///
     /// k8s.io.api.discovery.v1.EndpointSlice
     public struct EndpointSlice: BuiltInObject, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 513) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 537) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -234,7 +234,7 @@ extension DiscoveryV1 {
     ///
     /// k8s.io.api.discovery.v1.EndpointSliceList
     package struct EndpointSliceList: TypedMessage, FieldValue {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 514) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 538) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The version of the list, and where a further page of it begins.
@@ -253,7 +253,7 @@ extension DiscoveryV1 {
     ///
     /// k8s.io.api.discovery.v1.ForNode
     public struct ForNode: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 515) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 539) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -274,7 +274,7 @@ extension DiscoveryV1 {
     ///
     /// k8s.io.api.discovery.v1.ForZone
     public struct ForZone: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 516) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 540) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.

@@ -8,7 +8,7 @@ extension EventsV1 {
     ///
     /// k8s.io.api.events.v1.Event
     public struct Event: BuiltInObject, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 517) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 541) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -127,7 +127,7 @@ extension EventsV1 {
     ///
     /// k8s.io.api.events.v1.EventList
     package struct EventList: TypedMessage, FieldValue {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 518) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 542) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The version of the list, and where a further page of it begins.
@@ -146,7 +146,7 @@ extension EventsV1 {
     ///
     /// k8s.io.api.events.v1.EventSeries
     public struct EventSeries: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 519) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 543) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.

@@ -50,7 +50,7 @@ extension FlowControlV1 {
     ///
     /// k8s.io.api.flowcontrol.v1.ExemptPriorityLevelConfiguration
     public struct ExemptPriorityLevelConfiguration: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 520) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 544) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -78,7 +78,7 @@ extension FlowControlV1 {
     ///
     /// k8s.io.api.flowcontrol.v1.FlowDistinguisherMethod
     public struct FlowDistinguisherMethod: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 521) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 545) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -99,7 +99,7 @@ extension FlowControlV1 {
     ///
     /// k8s.io.api.flowcontrol.v1.FlowSchema
     public struct FlowSchema: BuiltInObject, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 522) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 546) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -134,7 +134,7 @@ extension FlowControlV1 {
     ///
     /// k8s.io.api.flowcontrol.v1.FlowSchemaCondition
     public struct FlowSchemaCondition: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 523) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 547) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -183,7 +183,7 @@ extension FlowControlV1 {
     ///
     /// k8s.io.api.flowcontrol.v1.FlowSchemaList
     package struct FlowSchemaList: TypedMessage, FieldValue {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 524) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 548) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The version of the list, and where a further page of it begins.
@@ -202,7 +202,7 @@ extension FlowControlV1 {
     ///
     /// k8s.io.api.flowcontrol.v1.FlowSchemaSpec
     public struct FlowSchemaSpec: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 525) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 549) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -244,7 +244,7 @@ extension FlowControlV1 {
     ///
     /// k8s.io.api.flowcontrol.v1.FlowSchemaStatus
     public struct FlowSchemaStatus: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 526) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 550) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -265,7 +265,7 @@ extension FlowControlV1 {
     ///
     /// k8s.io.api.flowcontrol.v1.GroupSubject
     public struct GroupSubject: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 527) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 551) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -286,7 +286,7 @@ extension FlowControlV1 {
     ///
     /// k8s.io.api.flowcontrol.v1.LimitResponse
     public struct LimitResponse: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 528) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 552) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -314,7 +314,7 @@ extension FlowControlV1 {
     ///
     /// k8s.io.api.flowcontrol.v1.LimitedPriorityLevelConfiguration
     public struct LimitedPriorityLevelConfiguration: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 529) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 553) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -356,7 +356,7 @@ extension FlowControlV1 {
     ///
     /// k8s.io.api.flowcontrol.v1.NonResourcePolicyRule
     public struct NonResourcePolicyRule: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 530) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 554) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -384,7 +384,7 @@ extension FlowControlV1 {
     ///
     /// k8s.io.api.flowcontrol.v1.PolicyRulesWithSubjects
     public struct PolicyRulesWithSubjects: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 531) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 555) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -419,7 +419,7 @@ extension FlowControlV1 {
     ///
     /// k8s.io.api.flowcontrol.v1.PriorityLevelConfiguration
     public struct PriorityLevelConfiguration: BuiltInObject, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 532) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 556) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -454,7 +454,7 @@ extension FlowControlV1 {
     ///
     /// k8s.io.api.flowcontrol.v1.PriorityLevelConfigurationCondition
     public struct PriorityLevelConfigurationCondition: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 533) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 557) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -503,7 +503,7 @@ extension FlowControlV1 {
     ///
     /// k8s.io.api.flowcontrol.v1.PriorityLevelConfigurationList
     package struct PriorityLevelConfigurationList: TypedMessage, FieldValue {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 534) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 558) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The version of the list, and where a further page of it begins.
@@ -522,7 +522,7 @@ extension FlowControlV1 {
     ///
     /// k8s.io.api.flowcontrol.v1.PriorityLevelConfigurationReference
     public struct PriorityLevelConfigurationReference: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 535) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 559) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -543,7 +543,7 @@ extension FlowControlV1 {
     ///
     /// k8s.io.api.flowcontrol.v1.PriorityLevelConfigurationSpec
     public struct PriorityLevelConfigurationSpec: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 536) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 560) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -578,7 +578,7 @@ extension FlowControlV1 {
     ///
     /// k8s.io.api.flowcontrol.v1.PriorityLevelConfigurationStatus
     public struct PriorityLevelConfigurationStatus: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 537) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 561) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -599,7 +599,7 @@ extension FlowControlV1 {
     ///
     /// k8s.io.api.flowcontrol.v1.QueuingConfiguration
     public struct QueuingConfiguration: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 538) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 562) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -634,7 +634,7 @@ extension FlowControlV1 {
     ///
     /// k8s.io.api.flowcontrol.v1.ResourcePolicyRule
     public struct ResourcePolicyRule: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 539) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 563) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -683,7 +683,7 @@ extension FlowControlV1 {
     ///
     /// k8s.io.api.flowcontrol.v1.ServiceAccountSubject
     public struct ServiceAccountSubject: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 540) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 564) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -711,7 +711,7 @@ extension FlowControlV1 {
     ///
     /// k8s.io.api.flowcontrol.v1.Subject
     public struct Subject: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 541) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 565) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -753,7 +753,7 @@ extension FlowControlV1 {
     ///
     /// k8s.io.api.flowcontrol.v1.UserSubject
     public struct UserSubject: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 542) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 566) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.

@@ -8,7 +8,7 @@ extension IntStr {
     ///
     /// k8s.io.apimachinery.pkg.util.intstr.IntOrString
     public struct IntOrString: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 137) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 138) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.

@@ -8,7 +8,7 @@ extension MetaV1beta1 {
     ///
     /// k8s.io.apimachinery.pkg.apis.meta.v1beta1.PartialObjectMetadataList
     package struct PartialObjectMetadataList: TypedMessage, FieldValue {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 543) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 567) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The objects of the list.

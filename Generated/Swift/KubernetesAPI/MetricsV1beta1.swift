@@ -8,7 +8,7 @@ extension MetricsV1beta1 {
     ///
     /// k8s.io.metrics.pkg.apis.metrics.v1beta1.ContainerMetrics
     public struct ContainerMetrics: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 544) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 573) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -36,7 +36,7 @@ extension MetricsV1beta1 {
     ///
     /// k8s.io.metrics.pkg.apis.metrics.v1beta1.NodeMetrics
     public struct NodeMetrics: BuiltInObject, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 545) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 574) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -78,7 +78,7 @@ extension MetricsV1beta1 {
     ///
     /// k8s.io.metrics.pkg.apis.metrics.v1beta1.NodeMetricsList
     package struct NodeMetricsList: TypedMessage, FieldValue {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 546) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 575) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The version of the list, and where a further page of it begins.
@@ -97,7 +97,7 @@ extension MetricsV1beta1 {
     ///
     /// k8s.io.metrics.pkg.apis.metrics.v1beta1.PodMetrics
     public struct PodMetrics: BuiltInObject, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 547) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 576) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -139,7 +139,7 @@ extension MetricsV1beta1 {
     ///
     /// k8s.io.metrics.pkg.apis.metrics.v1beta1.PodMetricsList
     package struct PodMetricsList: TypedMessage, FieldValue {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 548) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 577) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The version of the list, and where a further page of it begins.

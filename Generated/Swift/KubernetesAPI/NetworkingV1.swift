@@ -30,7 +30,7 @@ extension NetworkingV1 {
     ///
     /// k8s.io.api.networking.v1.HTTPIngressPath
     public struct HTTPIngressPath: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 549) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 578) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -66,7 +66,7 @@ extension NetworkingV1 {
     ///
     /// k8s.io.api.networking.v1.HTTPIngressRuleValue
     public struct HTTPIngressRuleValue: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 550) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 579) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -87,7 +87,7 @@ extension NetworkingV1 {
     ///
     /// k8s.io.api.networking.v1.IPAddress
     public struct IPAddress: BuiltInObject, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 551) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 580) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -115,7 +115,7 @@ extension NetworkingV1 {
     ///
     /// k8s.io.api.networking.v1.IPAddressList
     package struct IPAddressList: TypedMessage, FieldValue {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 552) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 581) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The version of the list, and where a further page of it begins.
@@ -134,7 +134,7 @@ extension NetworkingV1 {
     ///
     /// k8s.io.api.networking.v1.IPAddressSpec
     public struct IPAddressSpec: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 553) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 582) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -155,7 +155,7 @@ extension NetworkingV1 {
     ///
     /// k8s.io.api.networking.v1.IPBlock
     public struct IPBlock: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 554) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 583) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -183,7 +183,7 @@ extension NetworkingV1 {
     ///
     /// k8s.io.api.networking.v1.Ingress
     public struct Ingress: BuiltInObject, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 555) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 584) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -218,7 +218,7 @@ extension NetworkingV1 {
     ///
     /// k8s.io.api.networking.v1.IngressBackend
     public struct IngressBackend: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 556) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 585) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -246,7 +246,7 @@ extension NetworkingV1 {
     ///
     /// k8s.io.api.networking.v1.IngressClass
     public struct IngressClass: BuiltInObject, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 557) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 586) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -274,7 +274,7 @@ extension NetworkingV1 {
     ///
     /// k8s.io.api.networking.v1.IngressClassList
     package struct IngressClassList: TypedMessage, FieldValue {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 558) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 587) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The version of the list, and where a further page of it begins.
@@ -293,7 +293,7 @@ extension NetworkingV1 {
     ///
     /// k8s.io.api.networking.v1.IngressClassParametersReference
     public struct IngressClassParametersReference: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 559) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 588) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -342,7 +342,7 @@ extension NetworkingV1 {
     ///
     /// k8s.io.api.networking.v1.IngressClassSpec
     public struct IngressClassSpec: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 560) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 589) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -370,7 +370,7 @@ extension NetworkingV1 {
     ///
     /// k8s.io.api.networking.v1.IngressList
     package struct IngressList: TypedMessage, FieldValue {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 561) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 590) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The version of the list, and where a further page of it begins.
@@ -389,7 +389,7 @@ extension NetworkingV1 {
     ///
     /// k8s.io.api.networking.v1.IngressLoadBalancerIngress
     public struct IngressLoadBalancerIngress: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 562) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 591) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -424,7 +424,7 @@ extension NetworkingV1 {
     ///
     /// k8s.io.api.networking.v1.IngressLoadBalancerStatus
     public struct IngressLoadBalancerStatus: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 563) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 592) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -445,7 +445,7 @@ extension NetworkingV1 {
     ///
     /// k8s.io.api.networking.v1.IngressPortStatus
     public struct IngressPortStatus: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 564) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 593) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -480,7 +480,7 @@ extension NetworkingV1 {
     ///
     /// k8s.io.api.networking.v1.IngressRule
     public struct IngressRule: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 565) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 594) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -513,7 +513,7 @@ extension NetworkingV1 {
     ///
     /// k8s.io.api.networking.v1.IngressRuleValue
     public struct IngressRuleValue: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 566) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 595) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -534,7 +534,7 @@ extension NetworkingV1 {
     ///
     /// k8s.io.api.networking.v1.IngressServiceBackend
     public struct IngressServiceBackend: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 567) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 596) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -562,7 +562,7 @@ extension NetworkingV1 {
     ///
     /// k8s.io.api.networking.v1.IngressSpec
     public struct IngressSpec: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 568) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 597) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -604,7 +604,7 @@ extension NetworkingV1 {
     ///
     /// k8s.io.api.networking.v1.IngressStatus
     public struct IngressStatus: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 569) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 598) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -625,7 +625,7 @@ extension NetworkingV1 {
     ///
     /// k8s.io.api.networking.v1.IngressTLS
     public struct IngressTLS: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 570) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 599) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -653,7 +653,7 @@ extension NetworkingV1 {
     ///
     /// k8s.io.api.networking.v1.NetworkPolicy
     public struct NetworkPolicy: BuiltInObject, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 571) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 600) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -681,7 +681,7 @@ extension NetworkingV1 {
     ///
     /// k8s.io.api.networking.v1.NetworkPolicyEgressRule
     public struct NetworkPolicyEgressRule: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 572) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 601) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -709,7 +709,7 @@ extension NetworkingV1 {
     ///
     /// k8s.io.api.networking.v1.NetworkPolicyIngressRule
     public struct NetworkPolicyIngressRule: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 573) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 602) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -737,7 +737,7 @@ extension NetworkingV1 {
     ///
     /// k8s.io.api.networking.v1.NetworkPolicyList
     package struct NetworkPolicyList: TypedMessage, FieldValue {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 574) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 603) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The version of the list, and where a further page of it begins.
@@ -756,7 +756,7 @@ extension NetworkingV1 {
     ///
     /// k8s.io.api.networking.v1.NetworkPolicyPeer
     public struct NetworkPolicyPeer: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 575) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 604) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -791,7 +791,7 @@ extension NetworkingV1 {
     ///
     /// k8s.io.api.networking.v1.NetworkPolicyPort
     public struct NetworkPolicyPort: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 576) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 605) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -826,7 +826,7 @@ extension NetworkingV1 {
     ///
     /// k8s.io.api.networking.v1.NetworkPolicySpec
     public struct NetworkPolicySpec: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 577) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 606) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -868,7 +868,7 @@ extension NetworkingV1 {
     ///
     /// k8s.io.api.networking.v1.ParentReference
     public struct ParentReference: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 578) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 607) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -910,7 +910,7 @@ extension NetworkingV1 {
     ///
     /// k8s.io.api.networking.v1.ServiceBackendPort
     public struct ServiceBackendPort: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 579) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 608) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -938,7 +938,7 @@ extension NetworkingV1 {
     ///
     /// k8s.io.api.networking.v1.ServiceCIDR
     public struct ServiceCIDR: BuiltInObject, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 580) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 609) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -973,7 +973,7 @@ extension NetworkingV1 {
     ///
     /// k8s.io.api.networking.v1.ServiceCIDRList
     package struct ServiceCIDRList: TypedMessage, FieldValue {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 581) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 610) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The version of the list, and where a further page of it begins.
@@ -992,7 +992,7 @@ extension NetworkingV1 {
     ///
     /// k8s.io.api.networking.v1.ServiceCIDRSpec
     public struct ServiceCIDRSpec: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 582) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 611) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -1013,7 +1013,7 @@ extension NetworkingV1 {
     ///
     /// k8s.io.api.networking.v1.ServiceCIDRStatus
     public struct ServiceCIDRStatus: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 583) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 612) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.

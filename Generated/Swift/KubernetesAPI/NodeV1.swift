@@ -8,7 +8,7 @@ extension NodeV1 {
     ///
     /// k8s.io.api.node.v1.Overhead
     public struct Overhead: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 584) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 613) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -29,7 +29,7 @@ extension NodeV1 {
     ///
     /// k8s.io.api.node.v1.RuntimeClass
     public struct RuntimeClass: BuiltInObject, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 585) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 614) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -71,7 +71,7 @@ extension NodeV1 {
     ///
     /// k8s.io.api.node.v1.RuntimeClassList
     package struct RuntimeClassList: TypedMessage, FieldValue {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 586) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 615) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The version of the list, and where a further page of it begins.
@@ -90,7 +90,7 @@ extension NodeV1 {
     ///
     /// k8s.io.api.node.v1.Scheduling
     public struct Scheduling: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 587) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 616) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.

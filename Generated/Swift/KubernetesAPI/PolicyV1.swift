@@ -18,7 +18,7 @@ extension PolicyV1 {
     ///
     /// k8s.io.api.policy.v1.Eviction
     public struct Eviction: APIValue, APIObject, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 588) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 617) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -46,7 +46,7 @@ extension PolicyV1 {
     ///
     /// k8s.io.api.policy.v1.PodDisruptionBudget
     public struct PodDisruptionBudget: BuiltInObject, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 589) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 618) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -81,7 +81,7 @@ extension PolicyV1 {
     ///
     /// k8s.io.api.policy.v1.PodDisruptionBudgetList
     package struct PodDisruptionBudgetList: TypedMessage, FieldValue {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 590) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 619) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The version of the list, and where a further page of it begins.
@@ -100,7 +100,7 @@ extension PolicyV1 {
     ///
     /// k8s.io.api.policy.v1.PodDisruptionBudgetSpec
     public struct PodDisruptionBudgetSpec: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 591) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 620) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -143,7 +143,7 @@ extension PolicyV1 {
     ///
     /// k8s.io.api.policy.v1.PodDisruptionBudgetStatus
     public struct PodDisruptionBudgetStatus: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 592) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 621) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.

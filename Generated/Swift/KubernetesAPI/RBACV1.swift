@@ -8,7 +8,7 @@ extension RBACV1 {
     ///
     /// k8s.io.api.rbac.v1.AggregationRule
     public struct AggregationRule: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 593) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 622) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -29,7 +29,7 @@ extension RBACV1 {
     ///
     /// k8s.io.api.rbac.v1.ClusterRole
     public struct ClusterRole: BuiltInObject, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 594) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 623) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -64,7 +64,7 @@ extension RBACV1 {
     ///
     /// k8s.io.api.rbac.v1.ClusterRoleBinding
     public struct ClusterRoleBinding: BuiltInObject, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 595) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 624) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -99,7 +99,7 @@ extension RBACV1 {
     ///
     /// k8s.io.api.rbac.v1.ClusterRoleBindingList
     package struct ClusterRoleBindingList: TypedMessage, FieldValue {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 596) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 625) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The version of the list, and where a further page of it begins.
@@ -118,7 +118,7 @@ extension RBACV1 {
     ///
     /// k8s.io.api.rbac.v1.ClusterRoleList
     package struct ClusterRoleList: TypedMessage, FieldValue {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 597) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 626) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The version of the list, and where a further page of it begins.
@@ -137,7 +137,7 @@ extension RBACV1 {
     ///
     /// k8s.io.api.rbac.v1.PolicyRule
     public struct PolicyRule: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 598) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 627) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -186,7 +186,7 @@ extension RBACV1 {
     ///
     /// k8s.io.api.rbac.v1.Role
     public struct Role: BuiltInObject, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 599) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 628) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -214,7 +214,7 @@ extension RBACV1 {
     ///
     /// k8s.io.api.rbac.v1.RoleBinding
     public struct RoleBinding: BuiltInObject, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 600) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 629) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -249,7 +249,7 @@ extension RBACV1 {
     ///
     /// k8s.io.api.rbac.v1.RoleBindingList
     package struct RoleBindingList: TypedMessage, FieldValue {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 601) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 630) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The version of the list, and where a further page of it begins.
@@ -268,7 +268,7 @@ extension RBACV1 {
     ///
     /// k8s.io.api.rbac.v1.RoleList
     package struct RoleList: TypedMessage, FieldValue {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 602) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 631) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The version of the list, and where a further page of it begins.
@@ -287,7 +287,7 @@ extension RBACV1 {
     ///
     /// k8s.io.api.rbac.v1.RoleRef
     public struct RoleRef: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 603) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 632) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -322,7 +322,7 @@ extension RBACV1 {
     ///
     /// k8s.io.api.rbac.v1.Subject
     public struct Subject: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 604) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 633) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.

@@ -8,7 +8,7 @@ extension Resource {
     ///
     /// k8s.io.apimachinery.pkg.api.resource.Quantity
     public struct Quantity: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 138) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 139) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -27,7 +27,7 @@ extension Resource {
 
     /// k8s.io.apimachinery.pkg.api.resource.QuantityValue
     package struct QuantityValue: TypedMessage, FieldValue {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 139) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 140) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var string: String {

@@ -14,6 +14,18 @@ extension ResourceV1 {
         @inlinable public static var fromClaim: Self { Self(rawValue: "FromClaim") }
     }
 
+    /// The values of `DeviceRequestAllocationResult.skipNodeOperations`, `ResourceSliceSpec.skipNodeOperations`.
+    public struct DeviceRequestAllocationResultSkipNodeOperations: OpenEnum {
+        public let rawValue: String
+        @inlinable public init(rawValue: String) { self.rawValue = rawValue }
+        /// The value `NodePrepareResources`.
+        @inlinable public static var nodePrepareResources: Self { Self(rawValue: "NodePrepareResources") }
+        /// The value `NodeUnprepareResources`.
+        @inlinable public static var nodeUnprepareResources: Self { Self(rawValue: "NodeUnprepareResources") }
+        /// The value `*`.
+        @inlinable public static var all: Self { Self(rawValue: "*") }
+    }
+
     /// The values of `DeviceSubRequest.allocationMode`, `ExactDeviceRequest.allocationMode`.
     public struct DeviceAllocationMode: OpenEnum {
         public let rawValue: String
@@ -50,7 +62,7 @@ extension ResourceV1 {
     ///
     /// k8s.io.api.resource.v1.AllocatedDeviceStatus
     public struct AllocatedDeviceStatus: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 605) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 634) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -113,7 +125,7 @@ extension ResourceV1 {
     ///
     /// k8s.io.api.resource.v1.AllocationResult
     public struct AllocationResult: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 606) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 635) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -148,7 +160,7 @@ extension ResourceV1 {
     ///
     /// k8s.io.api.resource.v1.CELDeviceSelector
     public struct CELDeviceSelector: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 607) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 636) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -169,7 +181,7 @@ extension ResourceV1 {
     ///
     /// k8s.io.api.resource.v1.CapacityRequestPolicy
     public struct CapacityRequestPolicy: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 608) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 637) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -204,7 +216,7 @@ extension ResourceV1 {
     ///
     /// k8s.io.api.resource.v1.CapacityRequestPolicyRange
     public struct CapacityRequestPolicyRange: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 609) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 638) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -239,7 +251,7 @@ extension ResourceV1 {
     ///
     /// k8s.io.api.resource.v1.CapacityRequirements
     public struct CapacityRequirements: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 610) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 639) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -261,7 +273,7 @@ extension ResourceV1 {
     ///
     /// k8s.io.api.resource.v1.Counter
     public struct Counter: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 611) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 640) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -282,7 +294,7 @@ extension ResourceV1 {
     ///
     /// k8s.io.api.resource.v1.CounterSet
     public struct CounterSet: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 612) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 641) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -310,7 +322,7 @@ extension ResourceV1 {
     ///
     /// k8s.io.api.resource.v1.Device
     public struct Device: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 613) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 642) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -327,7 +339,7 @@ extension ResourceV1 {
             bindingConditions: [String] = [],
             bindingFailureConditions: [String] = [],
             allowMultipleAllocations: Bool? = nil,
-            nodeAllocatableResourceMappings: [String: ResourceV1.NodeAllocatableResourceMapping] = [:]
+            nodeAllocatableResources: [String: ResourceV1.NodeAllocatableResource] = [:]
         ) {
             self.init(underlying: Message(Self.schema))
             self.name = name
@@ -342,7 +354,7 @@ extension ResourceV1 {
             self.bindingConditions = bindingConditions
             self.bindingFailureConditions = bindingFailureConditions
             self.allowMultipleAllocations = allowMultipleAllocations
-            self.nodeAllocatableResourceMappings = nodeAllocatableResourceMappings
+            self.nodeAllocatableResources = nodeAllocatableResources
         }
         /// A DNS label that is unique in the pool.
         public var name: String {
@@ -405,9 +417,9 @@ extension ResourceV1 {
             set { self.underlying[optional: 12] = newValue }
         }
         /// The node's own resources, such as CPU, that an allocation of the device takes.
-        public var nodeAllocatableResourceMappings: [String: ResourceV1.NodeAllocatableResourceMapping] {
-            get { self.underlying[map: 13] }
-            set { self.underlying[map: 13] = newValue }
+        public var nodeAllocatableResources: [String: ResourceV1.NodeAllocatableResource] {
+            get { self.underlying[map: 14] }
+            set { self.underlying[map: 14] = newValue }
         }
     }
 
@@ -415,7 +427,7 @@ extension ResourceV1 {
     ///
     /// k8s.io.api.resource.v1.DeviceAllocationConfiguration
     public struct DeviceAllocationConfiguration: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 614) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 643) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -455,7 +467,7 @@ extension ResourceV1 {
     ///
     /// k8s.io.api.resource.v1.DeviceAllocationResult
     public struct DeviceAllocationResult: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 615) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 644) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -483,7 +495,7 @@ extension ResourceV1 {
     ///
     /// k8s.io.api.resource.v1.DeviceAttribute
     public struct DeviceAttribute: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 616) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 645) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -553,7 +565,7 @@ extension ResourceV1 {
     ///
     /// k8s.io.api.resource.v1.DeviceCapacity
     public struct DeviceCapacity: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 617) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 646) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -581,7 +593,7 @@ extension ResourceV1 {
     ///
     /// k8s.io.api.resource.v1.DeviceClaim
     public struct DeviceClaim: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 618) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 647) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -616,7 +628,7 @@ extension ResourceV1 {
     ///
     /// k8s.io.api.resource.v1.DeviceClaimConfiguration
     public struct DeviceClaimConfiguration: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 619) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 648) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -649,7 +661,7 @@ extension ResourceV1 {
     ///
     /// k8s.io.api.resource.v1.DeviceClass
     public struct DeviceClass: BuiltInObject, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 620) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 649) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -677,7 +689,7 @@ extension ResourceV1 {
     ///
     /// k8s.io.api.resource.v1.DeviceClassConfiguration
     public struct DeviceClassConfiguration: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 621) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 650) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -703,7 +715,7 @@ extension ResourceV1 {
     ///
     /// k8s.io.api.resource.v1.DeviceClassList
     package struct DeviceClassList: TypedMessage, FieldValue {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 622) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 651) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The version of the list, and where a further page of it begins.
@@ -722,7 +734,7 @@ extension ResourceV1 {
     ///
     /// k8s.io.api.resource.v1.DeviceClassSpec
     public struct DeviceClassSpec: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 623) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 652) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -758,7 +770,7 @@ extension ResourceV1 {
     ///
     /// k8s.io.api.resource.v1.DeviceConfiguration
     public struct DeviceConfiguration: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 624) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 653) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -779,7 +791,7 @@ extension ResourceV1 {
     ///
     /// k8s.io.api.resource.v1.DeviceConstraint
     public struct DeviceConstraint: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 625) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 654) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -814,17 +826,19 @@ extension ResourceV1 {
     ///
     /// k8s.io.api.resource.v1.DeviceCounterConsumption
     public struct DeviceCounterConsumption: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 626) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 655) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
         @_disfavoredOverload public init(
             counterSet: String = "",
-            counters: [String: ResourceV1.Counter] = [:]
+            counters: [String: ResourceV1.Counter] = [:],
+            compatibilityGroups: [String] = []
         ) {
             self.init(underlying: Message(Self.schema))
             self.counterSet = counterSet
             self.counters = counters
+            self.compatibilityGroups = compatibilityGroups
         }
         /// The name of the set.
         public var counterSet: String {
@@ -836,13 +850,46 @@ extension ResourceV1 {
             get { self.underlying[map: 2] }
             set { self.underlying[map: 2] = newValue }
         }
+        /// Devices that share the counters are allocated together only if they have one of these groups in common.
+        public var compatibilityGroups: [String] {
+            get { self.underlying[list: 3] }
+            set { self.underlying[list: 3] = newValue }
+        }
+    }
+
+    /// An attribute that a request computes from each device, for its constraints.
+    ///
+    /// k8s.io.api.resource.v1.DeviceDerivedAttribute
+    public struct DeviceDerivedAttribute: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 656) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            name: String = "",
+            expression: String = ""
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.name = name
+            self.expression = expression
+        }
+        /// The name by which constraints refer to it.
+        public var name: String {
+            get { self.underlying[1] }
+            set { self.underlying[1] = newValue }
+        }
+        /// The CEL expression that gives its value.
+        public var expression: String {
+            get { self.underlying[2] }
+            set { self.underlying[2] = newValue }
+        }
     }
 
     /// A request for devices of one class.
     ///
     /// k8s.io.api.resource.v1.DeviceRequest
     public struct DeviceRequest: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 627) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 657) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -877,7 +924,7 @@ extension ResourceV1 {
     ///
     /// k8s.io.api.resource.v1.DeviceRequestAllocationResult
     public struct DeviceRequestAllocationResult: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 628) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 658) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -891,7 +938,8 @@ extension ResourceV1 {
             bindingConditions: [String] = [],
             bindingFailureConditions: [String] = [],
             shareID: String? = nil,
-            consumedCapacity: [String: Resource.Quantity] = [:]
+            consumedCapacity: [String: Resource.Quantity] = [:],
+            skipNodeOperations: [ResourceV1.DeviceRequestAllocationResultSkipNodeOperations] = []
         ) {
             self.init(underlying: Message(Self.schema))
             self.request = request
@@ -904,6 +952,7 @@ extension ResourceV1 {
             self.bindingFailureConditions = bindingFailureConditions
             self.shareID = shareID
             self.consumedCapacity = consumedCapacity
+            self.skipNodeOperations = skipNodeOperations
         }
         /// The name of the request.
         public var request: String {
@@ -955,13 +1004,18 @@ extension ResourceV1 {
             get { self.underlying[map: 10] }
             set { self.underlying[map: 10] = newValue }
         }
+        /// The calls that the kubelet need not make to the driver for this device.
+        public var skipNodeOperations: [ResourceV1.DeviceRequestAllocationResultSkipNodeOperations] {
+            get { self.underlying[list: 11].map(ResourceV1.DeviceRequestAllocationResultSkipNodeOperations.init(rawValue:)) }
+            set { self.underlying[list: 11] = newValue.map { $0.rawValue } }
+        }
     }
 
     /// A condition on a device.
     ///
     /// k8s.io.api.resource.v1.DeviceSelector
     public struct DeviceSelector: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 629) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 659) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -982,7 +1036,7 @@ extension ResourceV1 {
     ///
     /// k8s.io.api.resource.v1.DeviceSubRequest
     public struct DeviceSubRequest: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 630) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 660) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -993,7 +1047,8 @@ extension ResourceV1 {
             allocationMode: ResourceV1.DeviceAllocationMode = .unset,
             count: Int64 = 0,
             tolerations: [ResourceV1.DeviceToleration] = [],
-            capacity: ResourceV1.CapacityRequirements? = nil
+            capacity: ResourceV1.CapacityRequirements? = nil,
+            derivedAttributes: [ResourceV1.DeviceDerivedAttribute] = []
         ) {
             self.init(underlying: Message(Self.schema))
             self.name = name
@@ -1003,6 +1058,7 @@ extension ResourceV1 {
             self.count = count
             self.tolerations = tolerations
             self.capacity = capacity
+            self.derivedAttributes = derivedAttributes
         }
         /// A DNS label. Constraints and configuration refer to the alternative as `REQUEST/NAME`.
         public var name: String {
@@ -1039,13 +1095,18 @@ extension ResourceV1 {
             get { self.underlying[optional: 7] }
             set { self.underlying[optional: 7] = newValue }
         }
+        /// Attributes that are computed from each device, for the claim's constraints.
+        public var derivedAttributes: [ResourceV1.DeviceDerivedAttribute] {
+            get { self.underlying[list: 8] }
+            set { self.underlying[list: 8] = newValue }
+        }
     }
 
     /// A mark on a device that affects the claims that do not tolerate it.
     ///
     /// k8s.io.api.resource.v1.DeviceTaint
     public struct DeviceTaint: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 631) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 661) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -1083,11 +1144,149 @@ extension ResourceV1 {
         }
     }
 
+    /// Taints the selected devices without a change to their driver's ResourceSlices.
+    ///
+    /// k8s.io.api.resource.v1.DeviceTaintRule
+    public struct DeviceTaintRule: BuiltInObject, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 662) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            metadata: MetaV1.ObjectMeta = .init(),
+            spec: ResourceV1.DeviceTaintRuleSpec = .init(),
+            status: ResourceV1.DeviceTaintRuleStatus = .init()
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.metadata = metadata
+            self.spec = spec
+            self.status = status
+        }
+        /// The object's name, namespace, labels, annotations and what the server keeps about it.
+        public var metadata: MetaV1.ObjectMeta {
+            get { self.underlying[1] }
+            set { self.underlying[1] = newValue }
+        }
+        /// The devices and the taint.
+        public var spec: ResourceV1.DeviceTaintRuleSpec {
+            get { self.underlying[2] }
+            set { self.underlying[2] = newValue }
+        }
+        /// The progress of the evictions that the rule causes.
+        public var status: ResourceV1.DeviceTaintRuleStatus {
+            get { self.underlying[3] }
+            set { self.underlying[3] = newValue }
+        }
+    }
+
+    /// A list of DeviceTaintRule objects.
+    ///
+    /// k8s.io.api.resource.v1.DeviceTaintRuleList
+    package struct DeviceTaintRuleList: TypedMessage, FieldValue {
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 663) }
+        package var underlying: Message
+        package init(underlying: Message) { self.underlying = underlying }
+        /// The version of the list, and where a further page of it begins.
+        package var metadata: MetaV1.ListMeta {
+            get { self.underlying[1] }
+            set { self.underlying[1] = newValue }
+        }
+        /// The objects of the list.
+        package var items: [ResourceV1.DeviceTaintRule] {
+            get { self.underlying[list: 2] }
+            set { self.underlying[list: 2] = newValue }
+        }
+    }
+
+    /// The settings of a DeviceTaintRule.
+    ///
+    /// k8s.io.api.resource.v1.DeviceTaintRuleSpec
+    public struct DeviceTaintRuleSpec: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 664) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            deviceSelector: ResourceV1.DeviceTaintSelector? = nil,
+            taint: ResourceV1.DeviceTaint = .init()
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.deviceSelector = deviceSelector
+            self.taint = taint
+        }
+        /// The devices to taint. An empty selector matches all, and a missing one none.
+        public var deviceSelector: ResourceV1.DeviceTaintSelector? {
+            get { self.underlying[optional: 1] }
+            set { self.underlying[optional: 1] = newValue }
+        }
+        /// The taint that they get.
+        public var taint: ResourceV1.DeviceTaint {
+            get { self.underlying[2] }
+            set { self.underlying[2] = newValue }
+        }
+    }
+
+    /// The state of a DeviceTaintRule.
+    ///
+    /// k8s.io.api.resource.v1.DeviceTaintRuleStatus
+    public struct DeviceTaintRuleStatus: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 665) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            conditions: [MetaV1.Condition] = []
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.conditions = conditions
+        }
+        /// The condition EvictionInProgress is true while pods remain to be evicted.
+        public var conditions: [MetaV1.Condition] {
+            get { self.underlying[list: 1] }
+            set { self.underlying[list: 1] = newValue }
+        }
+    }
+
+    /// Selects the devices that match all fields that are set.
+    ///
+    /// k8s.io.api.resource.v1.DeviceTaintSelector
+    public struct DeviceTaintSelector: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 666) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            driver: String? = nil,
+            pool: String? = nil,
+            device: String? = nil
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.driver = driver
+            self.pool = pool
+            self.device = device
+        }
+        /// The name of the driver.
+        public var driver: String? {
+            get { self.underlying[optional: 2] }
+            set { self.underlying[optional: 2] = newValue }
+        }
+        /// The name of the pool.
+        public var pool: String? {
+            get { self.underlying[optional: 3] }
+            set { self.underlying[optional: 3] = newValue }
+        }
+        /// The name of the device.
+        public var device: String? {
+            get { self.underlying[optional: 4] }
+            set { self.underlying[optional: 4] = newValue }
+        }
+    }
+
     /// Permission to use devices with a matching taint.
     ///
     /// k8s.io.api.resource.v1.DeviceToleration
     public struct DeviceToleration: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 632) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 667) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -1136,7 +1335,7 @@ extension ResourceV1 {
     ///
     /// k8s.io.api.resource.v1.ExactDeviceRequest
     public struct ExactDeviceRequest: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 633) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 668) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -1147,7 +1346,8 @@ extension ResourceV1 {
             count: Int64 = 0,
             adminAccess: Bool? = nil,
             tolerations: [ResourceV1.DeviceToleration] = [],
-            capacity: ResourceV1.CapacityRequirements? = nil
+            capacity: ResourceV1.CapacityRequirements? = nil,
+            derivedAttributes: [ResourceV1.DeviceDerivedAttribute] = []
         ) {
             self.init(underlying: Message(Self.schema))
             self.deviceClassName = deviceClassName
@@ -1157,6 +1357,7 @@ extension ResourceV1 {
             self.adminAccess = adminAccess
             self.tolerations = tolerations
             self.capacity = capacity
+            self.derivedAttributes = derivedAttributes
         }
         /// The DeviceClass.
         public var deviceClassName: String {
@@ -1193,13 +1394,18 @@ extension ResourceV1 {
             get { self.underlying[optional: 7] }
             set { self.underlying[optional: 7] = newValue }
         }
+        /// Attributes that are computed from each device, for the claim's constraints.
+        public var derivedAttributes: [ResourceV1.DeviceDerivedAttribute] {
+            get { self.underlying[list: 8] }
+            set { self.underlying[list: 8] = newValue }
+        }
     }
 
     /// The addresses of a network device.
     ///
     /// k8s.io.api.resource.v1.NetworkDeviceData
     public struct NetworkDeviceData: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 634) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 669) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -1230,31 +1436,94 @@ extension ResourceV1 {
         }
     }
 
-    /// How an allocated device counts as a resource of its node.
+    /// The amount of a node's resource that a device stands for.
     ///
-    /// k8s.io.api.resource.v1.NodeAllocatableResourceMapping
-    public struct NodeAllocatableResourceMapping: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 635) }
+    /// k8s.io.api.resource.v1.NodeAllocatableMapping
+    public struct NodeAllocatableMapping: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 670) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
         @_disfavoredOverload public init(
             capacityKey: String? = nil,
-            allocationMultiplier: Resource.Quantity? = nil
+            capacityMultiplier: Resource.Quantity? = nil,
+            deviceMultiplier: Resource.Quantity? = nil
         ) {
             self.init(underlying: Message(Self.schema))
             self.capacityKey = capacityKey
-            self.allocationMultiplier = allocationMultiplier
+            self.capacityMultiplier = capacityMultiplier
+            self.deviceMultiplier = deviceMultiplier
         }
-        /// The capacity whose consumed amount is counted. Devices are counted when it is not set.
+        /// The capacity whose consumed amount is counted.
         public var capacityKey: String? {
             get { self.underlying[optional: 1] }
             set { self.underlying[optional: 1] = newValue }
         }
-        /// The factor for that count. It is 1 when not set.
-        public var allocationMultiplier: Resource.Quantity? {
+        /// The factor for that amount.
+        public var capacityMultiplier: Resource.Quantity? {
             get { self.underlying[optional: 2] }
             set { self.underlying[optional: 2] = newValue }
+        }
+        /// The amount for each device, where no capacity is counted.
+        public var deviceMultiplier: Resource.Quantity? {
+            get { self.underlying[optional: 3] }
+            set { self.underlying[optional: 3] = newValue }
+        }
+    }
+
+    /// The amount of a node's resource that using a device costs.
+    ///
+    /// k8s.io.api.resource.v1.NodeAllocatableOverhead
+    public struct NodeAllocatableOverhead: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 671) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            perPod: Resource.Quantity? = nil,
+            perContainer: Resource.Quantity? = nil
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.perPod = perPod
+            self.perContainer = perContainer
+        }
+        /// The amount for each pod.
+        public var perPod: Resource.Quantity? {
+            get { self.underlying[optional: 1] }
+            set { self.underlying[optional: 1] = newValue }
+        }
+        /// The amount for each container.
+        public var perContainer: Resource.Quantity? {
+            get { self.underlying[optional: 2] }
+            set { self.underlying[optional: 2] = newValue }
+        }
+    }
+
+    /// How an allocated device counts against one resource of its node.
+    ///
+    /// k8s.io.api.resource.v1.NodeAllocatableResource
+    public struct NodeAllocatableResource: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 672) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            mapping: ResourceV1.NodeAllocatableMapping? = nil,
+            overhead: ResourceV1.NodeAllocatableOverhead? = nil
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.mapping = mapping
+            self.overhead = overhead
+        }
+        /// The amount that the device stands for.
+        public var mapping: ResourceV1.NodeAllocatableMapping? {
+            get { self.underlying[optional: 3] }
+            set { self.underlying[optional: 3] = newValue }
+        }
+        /// The amount that using the device costs.
+        public var overhead: ResourceV1.NodeAllocatableOverhead? {
+            get { self.underlying[optional: 4] }
+            set { self.underlying[optional: 4] = newValue }
         }
     }
 
@@ -1262,7 +1531,7 @@ extension ResourceV1 {
     ///
     /// k8s.io.api.resource.v1.OpaqueDeviceConfiguration
     public struct OpaqueDeviceConfiguration: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 636) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 673) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -1290,7 +1559,7 @@ extension ResourceV1 {
     ///
     /// k8s.io.api.resource.v1.ResourceClaim
     public struct ResourceClaim: BuiltInObject, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 637) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 674) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -1325,7 +1594,7 @@ extension ResourceV1 {
     ///
     /// k8s.io.api.resource.v1.ResourceClaimConsumerReference
     public struct ResourceClaimConsumerReference: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 638) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 675) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -1367,7 +1636,7 @@ extension ResourceV1 {
     ///
     /// k8s.io.api.resource.v1.ResourceClaimList
     package struct ResourceClaimList: TypedMessage, FieldValue {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 639) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 676) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The version of the list, and where a further page of it begins.
@@ -1386,7 +1655,7 @@ extension ResourceV1 {
     ///
     /// k8s.io.api.resource.v1.ResourceClaimSpec
     public struct ResourceClaimSpec: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 640) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 677) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -1407,7 +1676,7 @@ extension ResourceV1 {
     ///
     /// k8s.io.api.resource.v1.ResourceClaimStatus
     public struct ResourceClaimStatus: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 641) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 678) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -1442,7 +1711,7 @@ extension ResourceV1 {
     ///
     /// k8s.io.api.resource.v1.ResourceClaimTemplate
     public struct ResourceClaimTemplate: BuiltInObject, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 642) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 679) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -1470,7 +1739,7 @@ extension ResourceV1 {
     ///
     /// k8s.io.api.resource.v1.ResourceClaimTemplateList
     package struct ResourceClaimTemplateList: TypedMessage, FieldValue {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 643) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 680) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The version of the list, and where a further page of it begins.
@@ -1489,7 +1758,7 @@ extension ResourceV1 {
     ///
     /// k8s.io.api.resource.v1.ResourceClaimTemplateSpec
     public struct ResourceClaimTemplateSpec: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 644) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 681) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -1517,7 +1786,7 @@ extension ResourceV1 {
     ///
     /// k8s.io.api.resource.v1.ResourcePool
     public struct ResourcePool: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 645) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 682) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -1552,7 +1821,7 @@ extension ResourceV1 {
     ///
     /// k8s.io.api.resource.v1.ResourceSlice
     public struct ResourceSlice: BuiltInObject, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 646) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 683) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -1580,7 +1849,7 @@ extension ResourceV1 {
     ///
     /// k8s.io.api.resource.v1.ResourceSliceList
     package struct ResourceSliceList: TypedMessage, FieldValue {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 647) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 684) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The version of the list, and where a further page of it begins.
@@ -1599,7 +1868,7 @@ extension ResourceV1 {
     ///
     /// k8s.io.api.resource.v1.ResourceSliceSpec
     public struct ResourceSliceSpec: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 648) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 685) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -1611,7 +1880,9 @@ extension ResourceV1 {
             allNodes: Bool? = nil,
             devices: [ResourceV1.Device] = [],
             perDeviceNodeSelection: Bool? = nil,
-            sharedCounters: [ResourceV1.CounterSet] = []
+            sharedCounters: [ResourceV1.CounterSet] = [],
+            partitionTypeAttribute: String? = nil,
+            skipNodeOperations: [ResourceV1.DeviceRequestAllocationResultSkipNodeOperations] = []
         ) {
             self.init(underlying: Message(Self.schema))
             self.driver = driver
@@ -1622,6 +1893,8 @@ extension ResourceV1 {
             self.devices = devices
             self.perDeviceNodeSelection = perDeviceNodeSelection
             self.sharedCounters = sharedCounters
+            self.partitionTypeAttribute = partitionTypeAttribute
+            self.skipNodeOperations = skipNodeOperations
         }
         /// The name of the driver. It cannot be changed.
         public var driver: String {
@@ -1662,6 +1935,16 @@ extension ResourceV1 {
         public var sharedCounters: [ResourceV1.CounterSet] {
             get { self.underlying[list: 8] }
             set { self.underlying[list: 8] = newValue }
+        }
+        /// The attribute whose value tells the kinds of partitions apart.
+        public var partitionTypeAttribute: String? {
+            get { self.underlying[optional: 9] }
+            set { self.underlying[optional: 9] = newValue }
+        }
+        /// The calls that the kubelet need not make to the driver for these devices.
+        public var skipNodeOperations: [ResourceV1.DeviceRequestAllocationResultSkipNodeOperations] {
+            get { self.underlying[list: 10].map(ResourceV1.DeviceRequestAllocationResultSkipNodeOperations.init(rawValue:)) }
+            set { self.underlying[list: 10] = newValue.map { $0.rawValue } }
         }
     }
 

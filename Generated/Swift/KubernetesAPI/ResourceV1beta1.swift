@@ -8,7 +8,7 @@ extension ResourceV1beta1 {
     ///
     /// k8s.io.api.resource.v1beta1.AllocatedDeviceStatus
     public struct AllocatedDeviceStatus: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 649) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 686) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -71,7 +71,7 @@ extension ResourceV1beta1 {
     ///
     /// k8s.io.api.resource.v1beta1.AllocationResult
     public struct AllocationResult: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 650) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 687) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -106,7 +106,7 @@ extension ResourceV1beta1 {
     ///
     /// k8s.io.api.resource.v1beta1.BasicDevice
     public struct BasicDevice: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 651) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 688) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -122,7 +122,7 @@ extension ResourceV1beta1 {
             bindingConditions: [String] = [],
             bindingFailureConditions: [String] = [],
             allowMultipleAllocations: Bool? = nil,
-            nodeAllocatableResourceMappings: [String: ResourceV1beta1.NodeAllocatableResourceMapping] = [:]
+            nodeAllocatableResources: [String: ResourceV1beta1.NodeAllocatableResource] = [:]
         ) {
             self.init(underlying: Message(Self.schema))
             self.attributes = attributes
@@ -136,7 +136,7 @@ extension ResourceV1beta1 {
             self.bindingConditions = bindingConditions
             self.bindingFailureConditions = bindingFailureConditions
             self.allowMultipleAllocations = allowMultipleAllocations
-            self.nodeAllocatableResourceMappings = nodeAllocatableResourceMappings
+            self.nodeAllocatableResources = nodeAllocatableResources
         }
         /// The attributes, by name. At most 32, with the capacities.
         public var attributes: [String: ResourceV1beta1.DeviceAttribute] {
@@ -194,9 +194,9 @@ extension ResourceV1beta1 {
             set { self.underlying[optional: 11] = newValue }
         }
         /// The node's own resources, such as CPU, that an allocation of the device takes.
-        public var nodeAllocatableResourceMappings: [String: ResourceV1beta1.NodeAllocatableResourceMapping] {
-            get { self.underlying[map: 12] }
-            set { self.underlying[map: 12] = newValue }
+        public var nodeAllocatableResources: [String: ResourceV1beta1.NodeAllocatableResource] {
+            get { self.underlying[map: 14] }
+            set { self.underlying[map: 14] = newValue }
         }
     }
 
@@ -204,7 +204,7 @@ extension ResourceV1beta1 {
     ///
     /// k8s.io.api.resource.v1beta1.CELDeviceSelector
     public struct CELDeviceSelector: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 652) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 689) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -225,7 +225,7 @@ extension ResourceV1beta1 {
     ///
     /// k8s.io.api.resource.v1beta1.CapacityRequestPolicy
     public struct CapacityRequestPolicy: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 653) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 690) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -260,7 +260,7 @@ extension ResourceV1beta1 {
     ///
     /// k8s.io.api.resource.v1beta1.CapacityRequestPolicyRange
     public struct CapacityRequestPolicyRange: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 654) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 691) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -295,7 +295,7 @@ extension ResourceV1beta1 {
     ///
     /// k8s.io.api.resource.v1beta1.CapacityRequirements
     public struct CapacityRequirements: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 655) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 692) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -317,7 +317,7 @@ extension ResourceV1beta1 {
     ///
     /// k8s.io.api.resource.v1beta1.Counter
     public struct Counter: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 656) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 693) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -338,7 +338,7 @@ extension ResourceV1beta1 {
     ///
     /// k8s.io.api.resource.v1beta1.CounterSet
     public struct CounterSet: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 657) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 694) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -366,7 +366,7 @@ extension ResourceV1beta1 {
     ///
     /// k8s.io.api.resource.v1beta1.Device
     public struct Device: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 658) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 695) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -394,7 +394,7 @@ extension ResourceV1beta1 {
     ///
     /// k8s.io.api.resource.v1beta1.DeviceAllocationConfiguration
     public struct DeviceAllocationConfiguration: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 659) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 696) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -434,7 +434,7 @@ extension ResourceV1beta1 {
     ///
     /// k8s.io.api.resource.v1beta1.DeviceAllocationResult
     public struct DeviceAllocationResult: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 660) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 697) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -462,7 +462,7 @@ extension ResourceV1beta1 {
     ///
     /// k8s.io.api.resource.v1beta1.DeviceAttribute
     public struct DeviceAttribute: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 661) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 698) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -532,7 +532,7 @@ extension ResourceV1beta1 {
     ///
     /// k8s.io.api.resource.v1beta1.DeviceCapacity
     public struct DeviceCapacity: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 662) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 699) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -560,7 +560,7 @@ extension ResourceV1beta1 {
     ///
     /// k8s.io.api.resource.v1beta1.DeviceClaim
     public struct DeviceClaim: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 663) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 700) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -595,7 +595,7 @@ extension ResourceV1beta1 {
     ///
     /// k8s.io.api.resource.v1beta1.DeviceClaimConfiguration
     public struct DeviceClaimConfiguration: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 664) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 701) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -628,7 +628,7 @@ extension ResourceV1beta1 {
     ///
     /// k8s.io.api.resource.v1beta1.DeviceClass
     public struct DeviceClass: BuiltInObject, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 665) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 702) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -656,7 +656,7 @@ extension ResourceV1beta1 {
     ///
     /// k8s.io.api.resource.v1beta1.DeviceClassConfiguration
     public struct DeviceClassConfiguration: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 666) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 703) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -682,7 +682,7 @@ extension ResourceV1beta1 {
     ///
     /// k8s.io.api.resource.v1beta1.DeviceClassList
     package struct DeviceClassList: TypedMessage, FieldValue {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 667) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 704) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The version of the list, and where a further page of it begins.
@@ -701,7 +701,7 @@ extension ResourceV1beta1 {
     ///
     /// k8s.io.api.resource.v1beta1.DeviceClassSpec
     public struct DeviceClassSpec: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 668) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 705) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -737,7 +737,7 @@ extension ResourceV1beta1 {
     ///
     /// k8s.io.api.resource.v1beta1.DeviceConfiguration
     public struct DeviceConfiguration: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 669) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 706) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -758,7 +758,7 @@ extension ResourceV1beta1 {
     ///
     /// k8s.io.api.resource.v1beta1.DeviceConstraint
     public struct DeviceConstraint: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 670) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 707) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -793,17 +793,19 @@ extension ResourceV1beta1 {
     ///
     /// k8s.io.api.resource.v1beta1.DeviceCounterConsumption
     public struct DeviceCounterConsumption: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 671) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 708) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
         @_disfavoredOverload public init(
             counterSet: String = "",
-            counters: [String: ResourceV1beta1.Counter] = [:]
+            counters: [String: ResourceV1beta1.Counter] = [:],
+            compatibilityGroups: [String] = []
         ) {
             self.init(underlying: Message(Self.schema))
             self.counterSet = counterSet
             self.counters = counters
+            self.compatibilityGroups = compatibilityGroups
         }
         /// The name of the set.
         public var counterSet: String {
@@ -815,13 +817,46 @@ extension ResourceV1beta1 {
             get { self.underlying[map: 2] }
             set { self.underlying[map: 2] = newValue }
         }
+        /// Devices that share the counters are allocated together only if they have one of these groups in common.
+        public var compatibilityGroups: [String] {
+            get { self.underlying[list: 3] }
+            set { self.underlying[list: 3] = newValue }
+        }
+    }
+
+    /// An attribute that a request computes from each device, for its constraints.
+    ///
+    /// k8s.io.api.resource.v1beta1.DeviceDerivedAttribute
+    public struct DeviceDerivedAttribute: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 709) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            name: String = "",
+            expression: String = ""
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.name = name
+            self.expression = expression
+        }
+        /// The name by which constraints refer to it.
+        public var name: String {
+            get { self.underlying[1] }
+            set { self.underlying[1] = newValue }
+        }
+        /// The CEL expression that gives its value.
+        public var expression: String {
+            get { self.underlying[2] }
+            set { self.underlying[2] = newValue }
+        }
     }
 
     /// A request for devices of one class.
     ///
     /// k8s.io.api.resource.v1beta1.DeviceRequest
     public struct DeviceRequest: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 672) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 710) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -834,7 +869,8 @@ extension ResourceV1beta1 {
             adminAccess: Bool? = nil,
             firstAvailable: [ResourceV1beta1.DeviceSubRequest] = [],
             tolerations: [ResourceV1beta1.DeviceToleration] = [],
-            capacity: ResourceV1beta1.CapacityRequirements? = nil
+            capacity: ResourceV1beta1.CapacityRequirements? = nil,
+            derivedAttributes: [ResourceV1beta1.DeviceDerivedAttribute] = []
         ) {
             self.init(underlying: Message(Self.schema))
             self.name = name
@@ -846,6 +882,7 @@ extension ResourceV1beta1 {
             self.firstAvailable = firstAvailable
             self.tolerations = tolerations
             self.capacity = capacity
+            self.derivedAttributes = derivedAttributes
         }
         /// A DNS label by which containers, constraints and configuration refer to the request.
         public var name: String {
@@ -892,13 +929,18 @@ extension ResourceV1beta1 {
             get { self.underlying[optional: 9] }
             set { self.underlying[optional: 9] = newValue }
         }
+        /// Attributes that are computed from each device, for the claim's constraints.
+        public var derivedAttributes: [ResourceV1beta1.DeviceDerivedAttribute] {
+            get { self.underlying[list: 10] }
+            set { self.underlying[list: 10] = newValue }
+        }
     }
 
     /// A device that was allocated for a request.
     ///
     /// k8s.io.api.resource.v1beta1.DeviceRequestAllocationResult
     public struct DeviceRequestAllocationResult: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 673) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 711) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -912,7 +954,8 @@ extension ResourceV1beta1 {
             bindingConditions: [String] = [],
             bindingFailureConditions: [String] = [],
             shareID: String? = nil,
-            consumedCapacity: [String: Resource.Quantity] = [:]
+            consumedCapacity: [String: Resource.Quantity] = [:],
+            skipNodeOperations: [ResourceV1.DeviceRequestAllocationResultSkipNodeOperations] = []
         ) {
             self.init(underlying: Message(Self.schema))
             self.request = request
@@ -925,6 +968,7 @@ extension ResourceV1beta1 {
             self.bindingFailureConditions = bindingFailureConditions
             self.shareID = shareID
             self.consumedCapacity = consumedCapacity
+            self.skipNodeOperations = skipNodeOperations
         }
         /// The name of the request.
         public var request: String {
@@ -976,13 +1020,18 @@ extension ResourceV1beta1 {
             get { self.underlying[map: 10] }
             set { self.underlying[map: 10] = newValue }
         }
+        /// The calls that the kubelet need not make to the driver for this device.
+        public var skipNodeOperations: [ResourceV1.DeviceRequestAllocationResultSkipNodeOperations] {
+            get { self.underlying[list: 11].map(ResourceV1.DeviceRequestAllocationResultSkipNodeOperations.init(rawValue:)) }
+            set { self.underlying[list: 11] = newValue.map { $0.rawValue } }
+        }
     }
 
     /// A condition on a device.
     ///
     /// k8s.io.api.resource.v1beta1.DeviceSelector
     public struct DeviceSelector: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 674) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 712) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -1003,7 +1052,7 @@ extension ResourceV1beta1 {
     ///
     /// k8s.io.api.resource.v1beta1.DeviceSubRequest
     public struct DeviceSubRequest: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 675) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 713) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -1014,7 +1063,8 @@ extension ResourceV1beta1 {
             allocationMode: ResourceV1.DeviceAllocationMode = .unset,
             count: Int64 = 0,
             tolerations: [ResourceV1beta1.DeviceToleration] = [],
-            capacity: ResourceV1beta1.CapacityRequirements? = nil
+            capacity: ResourceV1beta1.CapacityRequirements? = nil,
+            derivedAttributes: [ResourceV1beta1.DeviceDerivedAttribute] = []
         ) {
             self.init(underlying: Message(Self.schema))
             self.name = name
@@ -1024,6 +1074,7 @@ extension ResourceV1beta1 {
             self.count = count
             self.tolerations = tolerations
             self.capacity = capacity
+            self.derivedAttributes = derivedAttributes
         }
         /// A DNS label. Constraints and configuration refer to the alternative as `REQUEST/NAME`.
         public var name: String {
@@ -1060,13 +1111,18 @@ extension ResourceV1beta1 {
             get { self.underlying[optional: 8] }
             set { self.underlying[optional: 8] = newValue }
         }
+        /// Attributes that are computed from each device, for the claim's constraints.
+        public var derivedAttributes: [ResourceV1beta1.DeviceDerivedAttribute] {
+            get { self.underlying[list: 9] }
+            set { self.underlying[list: 9] = newValue }
+        }
     }
 
     /// A mark on a device that affects the claims that do not tolerate it.
     ///
     /// k8s.io.api.resource.v1beta1.DeviceTaint
     public struct DeviceTaint: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 676) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 714) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -1108,7 +1164,7 @@ extension ResourceV1beta1 {
     ///
     /// k8s.io.api.resource.v1beta1.DeviceToleration
     public struct DeviceToleration: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 677) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 715) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -1157,7 +1213,7 @@ extension ResourceV1beta1 {
     ///
     /// k8s.io.api.resource.v1beta1.NetworkDeviceData
     public struct NetworkDeviceData: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 678) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 716) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -1188,31 +1244,94 @@ extension ResourceV1beta1 {
         }
     }
 
-    /// How an allocated device counts as a resource of its node.
+    /// The amount of a node's resource that a device stands for.
     ///
-    /// k8s.io.api.resource.v1beta1.NodeAllocatableResourceMapping
-    public struct NodeAllocatableResourceMapping: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 679) }
+    /// k8s.io.api.resource.v1beta1.NodeAllocatableMapping
+    public struct NodeAllocatableMapping: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 717) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
         @_disfavoredOverload public init(
             capacityKey: String? = nil,
-            allocationMultiplier: Resource.Quantity? = nil
+            capacityMultiplier: Resource.Quantity? = nil,
+            deviceMultiplier: Resource.Quantity? = nil
         ) {
             self.init(underlying: Message(Self.schema))
             self.capacityKey = capacityKey
-            self.allocationMultiplier = allocationMultiplier
+            self.capacityMultiplier = capacityMultiplier
+            self.deviceMultiplier = deviceMultiplier
         }
-        /// The capacity whose consumed amount is counted. Devices are counted when it is not set.
+        /// The capacity whose consumed amount is counted.
         public var capacityKey: String? {
             get { self.underlying[optional: 1] }
             set { self.underlying[optional: 1] = newValue }
         }
-        /// The factor for that count. It is 1 when not set.
-        public var allocationMultiplier: Resource.Quantity? {
+        /// The factor for that amount.
+        public var capacityMultiplier: Resource.Quantity? {
             get { self.underlying[optional: 2] }
             set { self.underlying[optional: 2] = newValue }
+        }
+        /// The amount for each device, where no capacity is counted.
+        public var deviceMultiplier: Resource.Quantity? {
+            get { self.underlying[optional: 3] }
+            set { self.underlying[optional: 3] = newValue }
+        }
+    }
+
+    /// The amount of a node's resource that using a device costs.
+    ///
+    /// k8s.io.api.resource.v1beta1.NodeAllocatableOverhead
+    public struct NodeAllocatableOverhead: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 718) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            perPod: Resource.Quantity? = nil,
+            perContainer: Resource.Quantity? = nil
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.perPod = perPod
+            self.perContainer = perContainer
+        }
+        /// The amount for each pod.
+        public var perPod: Resource.Quantity? {
+            get { self.underlying[optional: 1] }
+            set { self.underlying[optional: 1] = newValue }
+        }
+        /// The amount for each container.
+        public var perContainer: Resource.Quantity? {
+            get { self.underlying[optional: 2] }
+            set { self.underlying[optional: 2] = newValue }
+        }
+    }
+
+    /// How an allocated device counts against one resource of its node.
+    ///
+    /// k8s.io.api.resource.v1beta1.NodeAllocatableResource
+    public struct NodeAllocatableResource: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 719) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            mapping: ResourceV1beta1.NodeAllocatableMapping? = nil,
+            overhead: ResourceV1beta1.NodeAllocatableOverhead? = nil
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.mapping = mapping
+            self.overhead = overhead
+        }
+        /// The amount that the device stands for.
+        public var mapping: ResourceV1beta1.NodeAllocatableMapping? {
+            get { self.underlying[optional: 3] }
+            set { self.underlying[optional: 3] = newValue }
+        }
+        /// The amount that using the device costs.
+        public var overhead: ResourceV1beta1.NodeAllocatableOverhead? {
+            get { self.underlying[optional: 4] }
+            set { self.underlying[optional: 4] = newValue }
         }
     }
 
@@ -1220,7 +1339,7 @@ extension ResourceV1beta1 {
     ///
     /// k8s.io.api.resource.v1beta1.OpaqueDeviceConfiguration
     public struct OpaqueDeviceConfiguration: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 680) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 720) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -1248,7 +1367,7 @@ extension ResourceV1beta1 {
     ///
     /// k8s.io.api.resource.v1beta1.ResourceClaim
     public struct ResourceClaim: BuiltInObject, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 681) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 721) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -1283,7 +1402,7 @@ extension ResourceV1beta1 {
     ///
     /// k8s.io.api.resource.v1beta1.ResourceClaimConsumerReference
     public struct ResourceClaimConsumerReference: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 682) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 722) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -1325,7 +1444,7 @@ extension ResourceV1beta1 {
     ///
     /// k8s.io.api.resource.v1beta1.ResourceClaimList
     package struct ResourceClaimList: TypedMessage, FieldValue {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 683) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 723) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The version of the list, and where a further page of it begins.
@@ -1344,7 +1463,7 @@ extension ResourceV1beta1 {
     ///
     /// k8s.io.api.resource.v1beta1.ResourceClaimSpec
     public struct ResourceClaimSpec: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 684) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 724) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -1365,7 +1484,7 @@ extension ResourceV1beta1 {
     ///
     /// k8s.io.api.resource.v1beta1.ResourceClaimStatus
     public struct ResourceClaimStatus: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 685) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 725) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -1400,7 +1519,7 @@ extension ResourceV1beta1 {
     ///
     /// k8s.io.api.resource.v1beta1.ResourceClaimTemplate
     public struct ResourceClaimTemplate: BuiltInObject, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 686) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 726) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -1428,7 +1547,7 @@ extension ResourceV1beta1 {
     ///
     /// k8s.io.api.resource.v1beta1.ResourceClaimTemplateList
     package struct ResourceClaimTemplateList: TypedMessage, FieldValue {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 687) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 727) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The version of the list, and where a further page of it begins.
@@ -1447,7 +1566,7 @@ extension ResourceV1beta1 {
     ///
     /// k8s.io.api.resource.v1beta1.ResourceClaimTemplateSpec
     public struct ResourceClaimTemplateSpec: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 688) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 728) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -1475,7 +1594,7 @@ extension ResourceV1beta1 {
     ///
     /// k8s.io.api.resource.v1beta1.ResourcePool
     public struct ResourcePool: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 689) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 729) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -1510,7 +1629,7 @@ extension ResourceV1beta1 {
     ///
     /// k8s.io.api.resource.v1beta1.ResourceSlice
     public struct ResourceSlice: BuiltInObject, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 690) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 730) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -1538,7 +1657,7 @@ extension ResourceV1beta1 {
     ///
     /// k8s.io.api.resource.v1beta1.ResourceSliceList
     package struct ResourceSliceList: TypedMessage, FieldValue {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 691) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 731) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The version of the list, and where a further page of it begins.
@@ -1557,7 +1676,7 @@ extension ResourceV1beta1 {
     ///
     /// k8s.io.api.resource.v1beta1.ResourceSliceSpec
     public struct ResourceSliceSpec: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 692) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 732) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -1569,7 +1688,9 @@ extension ResourceV1beta1 {
             allNodes: Bool = false,
             devices: [ResourceV1beta1.Device] = [],
             perDeviceNodeSelection: Bool? = nil,
-            sharedCounters: [ResourceV1beta1.CounterSet] = []
+            sharedCounters: [ResourceV1beta1.CounterSet] = [],
+            partitionTypeAttribute: String? = nil,
+            skipNodeOperations: [ResourceV1.DeviceRequestAllocationResultSkipNodeOperations] = []
         ) {
             self.init(underlying: Message(Self.schema))
             self.driver = driver
@@ -1580,6 +1701,8 @@ extension ResourceV1beta1 {
             self.devices = devices
             self.perDeviceNodeSelection = perDeviceNodeSelection
             self.sharedCounters = sharedCounters
+            self.partitionTypeAttribute = partitionTypeAttribute
+            self.skipNodeOperations = skipNodeOperations
         }
         /// The name of the driver. It cannot be changed.
         public var driver: String {
@@ -1620,6 +1743,16 @@ extension ResourceV1beta1 {
         public var sharedCounters: [ResourceV1beta1.CounterSet] {
             get { self.underlying[list: 8] }
             set { self.underlying[list: 8] = newValue }
+        }
+        /// The attribute whose value tells the kinds of partitions apart.
+        public var partitionTypeAttribute: String? {
+            get { self.underlying[optional: 9] }
+            set { self.underlying[optional: 9] = newValue }
+        }
+        /// The calls that the kubelet need not make to the driver for these devices.
+        public var skipNodeOperations: [ResourceV1.DeviceRequestAllocationResultSkipNodeOperations] {
+            get { self.underlying[list: 10].map(ResourceV1.DeviceRequestAllocationResultSkipNodeOperations.init(rawValue:)) }
+            set { self.underlying[list: 10] = newValue.map { $0.rawValue } }
         }
     }
 

@@ -8,7 +8,7 @@ extension ResourceV1beta2 {
     ///
     /// k8s.io.api.resource.v1beta2.AllocatedDeviceStatus
     public struct AllocatedDeviceStatus: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 693) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 733) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -71,7 +71,7 @@ extension ResourceV1beta2 {
     ///
     /// k8s.io.api.resource.v1beta2.AllocationResult
     public struct AllocationResult: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 694) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 734) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -106,7 +106,7 @@ extension ResourceV1beta2 {
     ///
     /// k8s.io.api.resource.v1beta2.CELDeviceSelector
     public struct CELDeviceSelector: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 695) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 735) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -127,7 +127,7 @@ extension ResourceV1beta2 {
     ///
     /// k8s.io.api.resource.v1beta2.CapacityRequestPolicy
     public struct CapacityRequestPolicy: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 696) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 736) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -162,7 +162,7 @@ extension ResourceV1beta2 {
     ///
     /// k8s.io.api.resource.v1beta2.CapacityRequestPolicyRange
     public struct CapacityRequestPolicyRange: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 697) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 737) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -197,7 +197,7 @@ extension ResourceV1beta2 {
     ///
     /// k8s.io.api.resource.v1beta2.CapacityRequirements
     public struct CapacityRequirements: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 698) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 738) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -219,7 +219,7 @@ extension ResourceV1beta2 {
     ///
     /// k8s.io.api.resource.v1beta2.Counter
     public struct Counter: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 699) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 739) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -240,7 +240,7 @@ extension ResourceV1beta2 {
     ///
     /// k8s.io.api.resource.v1beta2.CounterSet
     public struct CounterSet: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 700) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 740) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -268,7 +268,7 @@ extension ResourceV1beta2 {
     ///
     /// k8s.io.api.resource.v1beta2.Device
     public struct Device: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 701) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 741) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -285,7 +285,7 @@ extension ResourceV1beta2 {
             bindingConditions: [String] = [],
             bindingFailureConditions: [String] = [],
             allowMultipleAllocations: Bool? = nil,
-            nodeAllocatableResourceMappings: [String: ResourceV1beta2.NodeAllocatableResourceMapping] = [:]
+            nodeAllocatableResources: [String: ResourceV1beta2.NodeAllocatableResource] = [:]
         ) {
             self.init(underlying: Message(Self.schema))
             self.name = name
@@ -300,7 +300,7 @@ extension ResourceV1beta2 {
             self.bindingConditions = bindingConditions
             self.bindingFailureConditions = bindingFailureConditions
             self.allowMultipleAllocations = allowMultipleAllocations
-            self.nodeAllocatableResourceMappings = nodeAllocatableResourceMappings
+            self.nodeAllocatableResources = nodeAllocatableResources
         }
         /// A DNS label that is unique in the pool.
         public var name: String {
@@ -363,9 +363,9 @@ extension ResourceV1beta2 {
             set { self.underlying[optional: 12] = newValue }
         }
         /// The node's own resources, such as CPU, that an allocation of the device takes.
-        public var nodeAllocatableResourceMappings: [String: ResourceV1beta2.NodeAllocatableResourceMapping] {
-            get { self.underlying[map: 13] }
-            set { self.underlying[map: 13] = newValue }
+        public var nodeAllocatableResources: [String: ResourceV1beta2.NodeAllocatableResource] {
+            get { self.underlying[map: 14] }
+            set { self.underlying[map: 14] = newValue }
         }
     }
 
@@ -373,7 +373,7 @@ extension ResourceV1beta2 {
     ///
     /// k8s.io.api.resource.v1beta2.DeviceAllocationConfiguration
     public struct DeviceAllocationConfiguration: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 702) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 742) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -413,7 +413,7 @@ extension ResourceV1beta2 {
     ///
     /// k8s.io.api.resource.v1beta2.DeviceAllocationResult
     public struct DeviceAllocationResult: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 703) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 743) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -441,7 +441,7 @@ extension ResourceV1beta2 {
     ///
     /// k8s.io.api.resource.v1beta2.DeviceAttribute
     public struct DeviceAttribute: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 704) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 744) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -511,7 +511,7 @@ extension ResourceV1beta2 {
     ///
     /// k8s.io.api.resource.v1beta2.DeviceCapacity
     public struct DeviceCapacity: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 705) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 745) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -539,7 +539,7 @@ extension ResourceV1beta2 {
     ///
     /// k8s.io.api.resource.v1beta2.DeviceClaim
     public struct DeviceClaim: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 706) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 746) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -574,7 +574,7 @@ extension ResourceV1beta2 {
     ///
     /// k8s.io.api.resource.v1beta2.DeviceClaimConfiguration
     public struct DeviceClaimConfiguration: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 707) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 747) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -607,7 +607,7 @@ extension ResourceV1beta2 {
     ///
     /// k8s.io.api.resource.v1beta2.DeviceClass
     public struct DeviceClass: BuiltInObject, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 708) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 748) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -635,7 +635,7 @@ extension ResourceV1beta2 {
     ///
     /// k8s.io.api.resource.v1beta2.DeviceClassConfiguration
     public struct DeviceClassConfiguration: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 709) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 749) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -661,7 +661,7 @@ extension ResourceV1beta2 {
     ///
     /// k8s.io.api.resource.v1beta2.DeviceClassList
     package struct DeviceClassList: TypedMessage, FieldValue {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 710) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 750) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The version of the list, and where a further page of it begins.
@@ -680,7 +680,7 @@ extension ResourceV1beta2 {
     ///
     /// k8s.io.api.resource.v1beta2.DeviceClassSpec
     public struct DeviceClassSpec: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 711) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 751) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -716,7 +716,7 @@ extension ResourceV1beta2 {
     ///
     /// k8s.io.api.resource.v1beta2.DeviceConfiguration
     public struct DeviceConfiguration: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 712) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 752) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -737,7 +737,7 @@ extension ResourceV1beta2 {
     ///
     /// k8s.io.api.resource.v1beta2.DeviceConstraint
     public struct DeviceConstraint: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 713) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 753) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -772,17 +772,19 @@ extension ResourceV1beta2 {
     ///
     /// k8s.io.api.resource.v1beta2.DeviceCounterConsumption
     public struct DeviceCounterConsumption: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 714) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 754) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
         @_disfavoredOverload public init(
             counterSet: String = "",
-            counters: [String: ResourceV1beta2.Counter] = [:]
+            counters: [String: ResourceV1beta2.Counter] = [:],
+            compatibilityGroups: [String] = []
         ) {
             self.init(underlying: Message(Self.schema))
             self.counterSet = counterSet
             self.counters = counters
+            self.compatibilityGroups = compatibilityGroups
         }
         /// The name of the set.
         public var counterSet: String {
@@ -794,13 +796,46 @@ extension ResourceV1beta2 {
             get { self.underlying[map: 2] }
             set { self.underlying[map: 2] = newValue }
         }
+        /// Devices that share the counters are allocated together only if they have one of these groups in common.
+        public var compatibilityGroups: [String] {
+            get { self.underlying[list: 3] }
+            set { self.underlying[list: 3] = newValue }
+        }
+    }
+
+    /// An attribute that a request computes from each device, for its constraints.
+    ///
+    /// k8s.io.api.resource.v1beta2.DeviceDerivedAttribute
+    public struct DeviceDerivedAttribute: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 755) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            name: String = "",
+            expression: String = ""
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.name = name
+            self.expression = expression
+        }
+        /// The name by which constraints refer to it.
+        public var name: String {
+            get { self.underlying[1] }
+            set { self.underlying[1] = newValue }
+        }
+        /// The CEL expression that gives its value.
+        public var expression: String {
+            get { self.underlying[2] }
+            set { self.underlying[2] = newValue }
+        }
     }
 
     /// A request for devices of one class.
     ///
     /// k8s.io.api.resource.v1beta2.DeviceRequest
     public struct DeviceRequest: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 715) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 756) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -835,7 +870,7 @@ extension ResourceV1beta2 {
     ///
     /// k8s.io.api.resource.v1beta2.DeviceRequestAllocationResult
     public struct DeviceRequestAllocationResult: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 716) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 757) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -849,7 +884,8 @@ extension ResourceV1beta2 {
             bindingConditions: [String] = [],
             bindingFailureConditions: [String] = [],
             shareID: String? = nil,
-            consumedCapacity: [String: Resource.Quantity] = [:]
+            consumedCapacity: [String: Resource.Quantity] = [:],
+            skipNodeOperations: [ResourceV1.DeviceRequestAllocationResultSkipNodeOperations] = []
         ) {
             self.init(underlying: Message(Self.schema))
             self.request = request
@@ -862,6 +898,7 @@ extension ResourceV1beta2 {
             self.bindingFailureConditions = bindingFailureConditions
             self.shareID = shareID
             self.consumedCapacity = consumedCapacity
+            self.skipNodeOperations = skipNodeOperations
         }
         /// The name of the request.
         public var request: String {
@@ -913,13 +950,18 @@ extension ResourceV1beta2 {
             get { self.underlying[map: 10] }
             set { self.underlying[map: 10] = newValue }
         }
+        /// The calls that the kubelet need not make to the driver for this device.
+        public var skipNodeOperations: [ResourceV1.DeviceRequestAllocationResultSkipNodeOperations] {
+            get { self.underlying[list: 11].map(ResourceV1.DeviceRequestAllocationResultSkipNodeOperations.init(rawValue:)) }
+            set { self.underlying[list: 11] = newValue.map { $0.rawValue } }
+        }
     }
 
     /// A condition on a device.
     ///
     /// k8s.io.api.resource.v1beta2.DeviceSelector
     public struct DeviceSelector: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 717) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 758) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -940,7 +982,7 @@ extension ResourceV1beta2 {
     ///
     /// k8s.io.api.resource.v1beta2.DeviceSubRequest
     public struct DeviceSubRequest: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 718) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 759) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -951,7 +993,8 @@ extension ResourceV1beta2 {
             allocationMode: ResourceV1.DeviceAllocationMode = .unset,
             count: Int64 = 0,
             tolerations: [ResourceV1beta2.DeviceToleration] = [],
-            capacity: ResourceV1beta2.CapacityRequirements? = nil
+            capacity: ResourceV1beta2.CapacityRequirements? = nil,
+            derivedAttributes: [ResourceV1beta2.DeviceDerivedAttribute] = []
         ) {
             self.init(underlying: Message(Self.schema))
             self.name = name
@@ -961,6 +1004,7 @@ extension ResourceV1beta2 {
             self.count = count
             self.tolerations = tolerations
             self.capacity = capacity
+            self.derivedAttributes = derivedAttributes
         }
         /// A DNS label. Constraints and configuration refer to the alternative as `REQUEST/NAME`.
         public var name: String {
@@ -997,13 +1041,18 @@ extension ResourceV1beta2 {
             get { self.underlying[optional: 7] }
             set { self.underlying[optional: 7] = newValue }
         }
+        /// Attributes that are computed from each device, for the claim's constraints.
+        public var derivedAttributes: [ResourceV1beta2.DeviceDerivedAttribute] {
+            get { self.underlying[list: 8] }
+            set { self.underlying[list: 8] = newValue }
+        }
     }
 
     /// A mark on a device that affects the claims that do not tolerate it.
     ///
     /// k8s.io.api.resource.v1beta2.DeviceTaint
     public struct DeviceTaint: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 719) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 760) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -1045,7 +1094,7 @@ extension ResourceV1beta2 {
     ///
     /// k8s.io.api.resource.v1beta2.DeviceTaintRule
     public struct DeviceTaintRule: BuiltInObject, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 720) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 761) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -1080,7 +1129,7 @@ extension ResourceV1beta2 {
     ///
     /// k8s.io.api.resource.v1beta2.DeviceTaintRuleList
     package struct DeviceTaintRuleList: TypedMessage, FieldValue {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 721) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 762) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The version of the list, and where a further page of it begins.
@@ -1099,7 +1148,7 @@ extension ResourceV1beta2 {
     ///
     /// k8s.io.api.resource.v1beta2.DeviceTaintRuleSpec
     public struct DeviceTaintRuleSpec: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 722) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 763) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -1127,7 +1176,7 @@ extension ResourceV1beta2 {
     ///
     /// k8s.io.api.resource.v1beta2.DeviceTaintRuleStatus
     public struct DeviceTaintRuleStatus: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 723) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 764) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -1148,7 +1197,7 @@ extension ResourceV1beta2 {
     ///
     /// k8s.io.api.resource.v1beta2.DeviceTaintSelector
     public struct DeviceTaintSelector: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 724) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 765) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -1183,7 +1232,7 @@ extension ResourceV1beta2 {
     ///
     /// k8s.io.api.resource.v1beta2.DeviceToleration
     public struct DeviceToleration: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 725) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 766) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -1232,7 +1281,7 @@ extension ResourceV1beta2 {
     ///
     /// k8s.io.api.resource.v1beta2.ExactDeviceRequest
     public struct ExactDeviceRequest: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 726) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 767) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -1243,7 +1292,8 @@ extension ResourceV1beta2 {
             count: Int64 = 0,
             adminAccess: Bool? = nil,
             tolerations: [ResourceV1beta2.DeviceToleration] = [],
-            capacity: ResourceV1beta2.CapacityRequirements? = nil
+            capacity: ResourceV1beta2.CapacityRequirements? = nil,
+            derivedAttributes: [ResourceV1beta2.DeviceDerivedAttribute] = []
         ) {
             self.init(underlying: Message(Self.schema))
             self.deviceClassName = deviceClassName
@@ -1253,6 +1303,7 @@ extension ResourceV1beta2 {
             self.adminAccess = adminAccess
             self.tolerations = tolerations
             self.capacity = capacity
+            self.derivedAttributes = derivedAttributes
         }
         /// The DeviceClass.
         public var deviceClassName: String {
@@ -1289,13 +1340,18 @@ extension ResourceV1beta2 {
             get { self.underlying[optional: 7] }
             set { self.underlying[optional: 7] = newValue }
         }
+        /// Attributes that are computed from each device, for the claim's constraints.
+        public var derivedAttributes: [ResourceV1beta2.DeviceDerivedAttribute] {
+            get { self.underlying[list: 8] }
+            set { self.underlying[list: 8] = newValue }
+        }
     }
 
     /// The addresses of a network device.
     ///
     /// k8s.io.api.resource.v1beta2.NetworkDeviceData
     public struct NetworkDeviceData: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 727) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 768) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -1326,31 +1382,94 @@ extension ResourceV1beta2 {
         }
     }
 
-    /// How an allocated device counts as a resource of its node.
+    /// The amount of a node's resource that a device stands for.
     ///
-    /// k8s.io.api.resource.v1beta2.NodeAllocatableResourceMapping
-    public struct NodeAllocatableResourceMapping: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 728) }
+    /// k8s.io.api.resource.v1beta2.NodeAllocatableMapping
+    public struct NodeAllocatableMapping: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 769) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
         @_disfavoredOverload public init(
             capacityKey: String? = nil,
-            allocationMultiplier: Resource.Quantity? = nil
+            capacityMultiplier: Resource.Quantity? = nil,
+            deviceMultiplier: Resource.Quantity? = nil
         ) {
             self.init(underlying: Message(Self.schema))
             self.capacityKey = capacityKey
-            self.allocationMultiplier = allocationMultiplier
+            self.capacityMultiplier = capacityMultiplier
+            self.deviceMultiplier = deviceMultiplier
         }
-        /// The capacity whose consumed amount is counted. Devices are counted when it is not set.
+        /// The capacity whose consumed amount is counted.
         public var capacityKey: String? {
             get { self.underlying[optional: 1] }
             set { self.underlying[optional: 1] = newValue }
         }
-        /// The factor for that count. It is 1 when not set.
-        public var allocationMultiplier: Resource.Quantity? {
+        /// The factor for that amount.
+        public var capacityMultiplier: Resource.Quantity? {
             get { self.underlying[optional: 2] }
             set { self.underlying[optional: 2] = newValue }
+        }
+        /// The amount for each device, where no capacity is counted.
+        public var deviceMultiplier: Resource.Quantity? {
+            get { self.underlying[optional: 3] }
+            set { self.underlying[optional: 3] = newValue }
+        }
+    }
+
+    /// The amount of a node's resource that using a device costs.
+    ///
+    /// k8s.io.api.resource.v1beta2.NodeAllocatableOverhead
+    public struct NodeAllocatableOverhead: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 770) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            perPod: Resource.Quantity? = nil,
+            perContainer: Resource.Quantity? = nil
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.perPod = perPod
+            self.perContainer = perContainer
+        }
+        /// The amount for each pod.
+        public var perPod: Resource.Quantity? {
+            get { self.underlying[optional: 1] }
+            set { self.underlying[optional: 1] = newValue }
+        }
+        /// The amount for each container.
+        public var perContainer: Resource.Quantity? {
+            get { self.underlying[optional: 2] }
+            set { self.underlying[optional: 2] = newValue }
+        }
+    }
+
+    /// How an allocated device counts against one resource of its node.
+    ///
+    /// k8s.io.api.resource.v1beta2.NodeAllocatableResource
+    public struct NodeAllocatableResource: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 771) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            mapping: ResourceV1beta2.NodeAllocatableMapping? = nil,
+            overhead: ResourceV1beta2.NodeAllocatableOverhead? = nil
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.mapping = mapping
+            self.overhead = overhead
+        }
+        /// The amount that the device stands for.
+        public var mapping: ResourceV1beta2.NodeAllocatableMapping? {
+            get { self.underlying[optional: 3] }
+            set { self.underlying[optional: 3] = newValue }
+        }
+        /// The amount that using the device costs.
+        public var overhead: ResourceV1beta2.NodeAllocatableOverhead? {
+            get { self.underlying[optional: 4] }
+            set { self.underlying[optional: 4] = newValue }
         }
     }
 
@@ -1358,7 +1477,7 @@ extension ResourceV1beta2 {
     ///
     /// k8s.io.api.resource.v1beta2.OpaqueDeviceConfiguration
     public struct OpaqueDeviceConfiguration: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 729) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 772) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -1386,7 +1505,7 @@ extension ResourceV1beta2 {
     ///
     /// k8s.io.api.resource.v1beta2.ResourceClaim
     public struct ResourceClaim: BuiltInObject, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 730) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 773) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -1421,7 +1540,7 @@ extension ResourceV1beta2 {
     ///
     /// k8s.io.api.resource.v1beta2.ResourceClaimConsumerReference
     public struct ResourceClaimConsumerReference: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 731) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 774) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -1463,7 +1582,7 @@ extension ResourceV1beta2 {
     ///
     /// k8s.io.api.resource.v1beta2.ResourceClaimList
     package struct ResourceClaimList: TypedMessage, FieldValue {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 732) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 775) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The version of the list, and where a further page of it begins.
@@ -1482,7 +1601,7 @@ extension ResourceV1beta2 {
     ///
     /// k8s.io.api.resource.v1beta2.ResourceClaimSpec
     public struct ResourceClaimSpec: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 733) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 776) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -1503,7 +1622,7 @@ extension ResourceV1beta2 {
     ///
     /// k8s.io.api.resource.v1beta2.ResourceClaimStatus
     public struct ResourceClaimStatus: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 734) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 777) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -1538,7 +1657,7 @@ extension ResourceV1beta2 {
     ///
     /// k8s.io.api.resource.v1beta2.ResourceClaimTemplate
     public struct ResourceClaimTemplate: BuiltInObject, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 735) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 778) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -1566,7 +1685,7 @@ extension ResourceV1beta2 {
     ///
     /// k8s.io.api.resource.v1beta2.ResourceClaimTemplateList
     package struct ResourceClaimTemplateList: TypedMessage, FieldValue {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 736) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 779) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The version of the list, and where a further page of it begins.
@@ -1585,7 +1704,7 @@ extension ResourceV1beta2 {
     ///
     /// k8s.io.api.resource.v1beta2.ResourceClaimTemplateSpec
     public struct ResourceClaimTemplateSpec: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 737) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 780) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -1613,7 +1732,7 @@ extension ResourceV1beta2 {
     ///
     /// k8s.io.api.resource.v1beta2.ResourcePool
     public struct ResourcePool: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 738) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 781) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -1648,7 +1767,7 @@ extension ResourceV1beta2 {
     ///
     /// k8s.io.api.resource.v1beta2.ResourceSlice
     public struct ResourceSlice: BuiltInObject, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 739) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 782) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -1676,7 +1795,7 @@ extension ResourceV1beta2 {
     ///
     /// k8s.io.api.resource.v1beta2.ResourceSliceList
     package struct ResourceSliceList: TypedMessage, FieldValue {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 740) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 783) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The version of the list, and where a further page of it begins.
@@ -1695,7 +1814,7 @@ extension ResourceV1beta2 {
     ///
     /// k8s.io.api.resource.v1beta2.ResourceSliceSpec
     public struct ResourceSliceSpec: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 741) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 784) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -1707,7 +1826,9 @@ extension ResourceV1beta2 {
             allNodes: Bool? = nil,
             devices: [ResourceV1beta2.Device] = [],
             perDeviceNodeSelection: Bool? = nil,
-            sharedCounters: [ResourceV1beta2.CounterSet] = []
+            sharedCounters: [ResourceV1beta2.CounterSet] = [],
+            partitionTypeAttribute: String? = nil,
+            skipNodeOperations: [ResourceV1.DeviceRequestAllocationResultSkipNodeOperations] = []
         ) {
             self.init(underlying: Message(Self.schema))
             self.driver = driver
@@ -1718,6 +1839,8 @@ extension ResourceV1beta2 {
             self.devices = devices
             self.perDeviceNodeSelection = perDeviceNodeSelection
             self.sharedCounters = sharedCounters
+            self.partitionTypeAttribute = partitionTypeAttribute
+            self.skipNodeOperations = skipNodeOperations
         }
         /// The name of the driver. It cannot be changed.
         public var driver: String {
@@ -1758,6 +1881,16 @@ extension ResourceV1beta2 {
         public var sharedCounters: [ResourceV1beta2.CounterSet] {
             get { self.underlying[list: 8] }
             set { self.underlying[list: 8] = newValue }
+        }
+        /// The attribute whose value tells the kinds of partitions apart.
+        public var partitionTypeAttribute: String? {
+            get { self.underlying[optional: 9] }
+            set { self.underlying[optional: 9] = newValue }
+        }
+        /// The calls that the kubelet need not make to the driver for these devices.
+        public var skipNodeOperations: [ResourceV1.DeviceRequestAllocationResultSkipNodeOperations] {
+            get { self.underlying[list: 10].map(ResourceV1.DeviceRequestAllocationResultSkipNodeOperations.init(rawValue:)) }
+            set { self.underlying[list: 10] = newValue.map { $0.rawValue } }
         }
     }
 

@@ -8,7 +8,7 @@ extension SchedulingV1 {
     ///
     /// k8s.io.api.scheduling.v1.PriorityClass
     public struct PriorityClass: BuiltInObject, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 742) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 785) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -57,7 +57,7 @@ extension SchedulingV1 {
     ///
     /// k8s.io.api.scheduling.v1.PriorityClassList
     package struct PriorityClassList: TypedMessage, FieldValue {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 743) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 786) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The version of the list, and where a further page of it begins.

@@ -9,7 +9,7 @@ extension StorageMigrationV1beta1 {
     ///
     /// k8s.io.api.storagemigration.v1beta1.StorageVersionMigration
     public struct StorageVersionMigration: BuiltInObject, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 765) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 815) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -44,7 +44,7 @@ extension StorageMigrationV1beta1 {
     ///
     /// k8s.io.api.storagemigration.v1beta1.StorageVersionMigrationList
     package struct StorageVersionMigrationList: TypedMessage, FieldValue {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 766) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 816) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The version of the list, and where a further page of it begins.
@@ -63,7 +63,7 @@ extension StorageMigrationV1beta1 {
     ///
     /// k8s.io.api.storagemigration.v1beta1.StorageVersionMigrationSpec
     public struct StorageVersionMigrationSpec: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 767) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 817) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -84,7 +84,7 @@ extension StorageMigrationV1beta1 {
     ///
     /// k8s.io.api.storagemigration.v1beta1.StorageVersionMigrationStatus
     public struct StorageVersionMigrationStatus: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 768) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 818) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.

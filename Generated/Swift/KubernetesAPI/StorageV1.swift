@@ -36,11 +36,21 @@ extension StorageV1 {
         @inlinable public static var waitForFirstConsumer: Self { Self(rawValue: "WaitForFirstConsumer") }
     }
 
+    /// The values of `StorageHealthCondition.status`.
+    public struct StorageHealthConditionStatus: OpenEnum {
+        public let rawValue: String
+        @inlinable public init(rawValue: String) { self.rawValue = rawValue }
+        /// The value `StorageUnreachable`.
+        @inlinable public static var storageUnreachable: Self { Self(rawValue: "StorageUnreachable") }
+        /// The value `StorageDegraded`.
+        @inlinable public static var storageDegraded: Self { Self(rawValue: "StorageDegraded") }
+    }
+
     /// Tells the cluster how to deal with a CSI driver. Its name is the driver's.
     ///
     /// k8s.io.api.storage.v1.CSIDriver
     public struct CSIDriver: BuiltInObject, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 744) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 787) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -68,7 +78,7 @@ extension StorageV1 {
     ///
     /// k8s.io.api.storage.v1.CSIDriverList
     package struct CSIDriverList: TypedMessage, FieldValue {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 745) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 788) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The version of the list, and where a further page of it begins.
@@ -87,7 +97,7 @@ extension StorageV1 {
     ///
     /// k8s.io.api.storage.v1.CSIDriverSpec
     public struct CSIDriverSpec: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 746) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 789) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -180,17 +190,19 @@ extension StorageV1 {
     ///
     /// k8s.io.api.storage.v1.CSINode
     public struct CSINode: BuiltInObject, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 747) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 790) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
         @_disfavoredOverload public init(
             metadata: MetaV1.ObjectMeta = .init(),
-            spec: StorageV1.CSINodeSpec = .init()
+            spec: StorageV1.CSINodeSpec = .init(),
+            status: StorageV1.CSINodeStatus = .init()
         ) {
             self.init(underlying: Message(Self.schema))
             self.metadata = metadata
             self.spec = spec
+            self.status = status
         }
         /// The object's name, namespace, labels, annotations and what the server keeps about it.
         public var metadata: MetaV1.ObjectMeta {
@@ -202,13 +214,18 @@ extension StorageV1 {
             get { self.underlying[2] }
             set { self.underlying[2] = newValue }
         }
+        /// The state of the node's drivers.
+        public var status: StorageV1.CSINodeStatus {
+            get { self.underlying[3] }
+            set { self.underlying[3] = newValue }
+        }
     }
 
     /// One CSI driver on a node.
     ///
     /// k8s.io.api.storage.v1.CSINodeDriver
     public struct CSINodeDriver: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 748) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 791) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -250,7 +267,7 @@ extension StorageV1 {
     ///
     /// k8s.io.api.storage.v1.CSINodeList
     package struct CSINodeList: TypedMessage, FieldValue {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 749) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 792) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The version of the list, and where a further page of it begins.
@@ -269,7 +286,7 @@ extension StorageV1 {
     ///
     /// k8s.io.api.storage.v1.CSINodeSpec
     public struct CSINodeSpec: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 750) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 793) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -286,11 +303,32 @@ extension StorageV1 {
         }
     }
 
+    /// The state of a node's CSI drivers.
+    ///
+    /// k8s.io.api.storage.v1.CSINodeStatus
+    public struct CSINodeStatus: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 794) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            storageHealth: [StorageV1.StorageHealth] = []
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.storageHealth = storageHealth
+        }
+        /// The health of the storage behind each driver.
+        public var storageHealth: [StorageV1.StorageHealth] {
+            get { self.underlying[list: 1] }
+            set { self.underlying[list: 1] = newValue }
+        }
+    }
+
     /// How much room there is for new volumes of a class in one place.
     ///
     /// k8s.io.api.storage.v1.CSIStorageCapacity
     public struct CSIStorageCapacity: BuiltInObject, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 751) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 795) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -339,7 +377,7 @@ extension StorageV1 {
     ///
     /// k8s.io.api.storage.v1.CSIStorageCapacityList
     package struct CSIStorageCapacityList: TypedMessage, FieldValue {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 752) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 796) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The version of the list, and where a further page of it begins.
@@ -358,7 +396,7 @@ extension StorageV1 {
     ///
     /// k8s.io.api.storage.v1.StorageClass
     public struct StorageClass: BuiltInObject, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 753) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 797) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -429,7 +467,7 @@ extension StorageV1 {
     ///
     /// k8s.io.api.storage.v1.StorageClassList
     package struct StorageClassList: TypedMessage, FieldValue {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 754) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 798) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The version of the list, and where a further page of it begins.
@@ -444,11 +482,95 @@ extension StorageV1 {
         }
     }
 
+    /// The health of the storage behind one driver, as a node sees it.
+    ///
+    /// k8s.io.api.storage.v1.StorageHealth
+    public struct StorageHealth: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 799) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            name: String = "",
+            healthConditions: [StorageV1.StorageHealthCondition] = []
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.name = name
+            self.healthConditions = healthConditions
+        }
+        /// The name of the driver.
+        public var name: String {
+            get { self.underlying[1] }
+            set { self.underlying[1] = newValue }
+        }
+        /// The problems. Healthy storage has none.
+        public var healthConditions: [StorageV1.StorageHealthCondition] {
+            get { self.underlying[list: 2] }
+            set { self.underlying[list: 2] = newValue }
+        }
+    }
+
+    /// A problem of a driver's storage.
+    ///
+    /// k8s.io.api.storage.v1.StorageHealthCondition
+    public struct StorageHealthCondition: APIValue, FieldValue {
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 800) }
+        public var underlying: Message
+        public init(underlying: Message) { self.underlying = underlying }
+        /// Creates a value from its fields. Those that are left out stay unset.
+        @_disfavoredOverload public init(
+            status: StorageV1.StorageHealthConditionStatus = .unset,
+            reason: String = "",
+            message: String = "",
+            accessMode: CoreV1.PersistentVolumeAccessMode? = nil,
+            volumeMode: CoreV1.PersistentVolumeMode? = nil,
+            lastTransitionTime: MetaV1.Time = .init()
+        ) {
+            self.init(underlying: Message(Self.schema))
+            self.status = status
+            self.reason = reason
+            self.message = message
+            self.accessMode = accessMode
+            self.volumeMode = volumeMode
+            self.lastTransitionTime = lastTransitionTime
+        }
+        /// StorageUnreachable or StorageDegraded.
+        public var status: StorageV1.StorageHealthConditionStatus {
+            get { StorageV1.StorageHealthConditionStatus(rawValue: self.underlying[1]) }
+            set { self.underlying[1] = newValue.rawValue }
+        }
+        /// One word in CamelCase, for programs, on the problem.
+        public var reason: String {
+            get { self.underlying[2] }
+            set { self.underlying[2] = newValue }
+        }
+        /// A sentence, for people, on the problem.
+        public var message: String {
+            get { self.underlying[3] }
+            set { self.underlying[3] = newValue }
+        }
+        /// The access mode that is affected, if not all are.
+        public var accessMode: CoreV1.PersistentVolumeAccessMode? {
+            get { self.underlying[optional: 4].map(CoreV1.PersistentVolumeAccessMode.init(rawValue:)) }
+            set { self.underlying[optional: 4] = newValue?.rawValue }
+        }
+        /// The volume mode that is affected, if not both are.
+        public var volumeMode: CoreV1.PersistentVolumeMode? {
+            get { self.underlying[optional: 5].map(CoreV1.PersistentVolumeMode.init(rawValue:)) }
+            set { self.underlying[optional: 5] = newValue?.rawValue }
+        }
+        /// When the problem began.
+        public var lastTransitionTime: MetaV1.Time {
+            get { self.underlying[6] }
+            set { self.underlying[6] = newValue }
+        }
+    }
+
     /// A token that a driver gets.
     ///
     /// k8s.io.api.storage.v1.TokenRequest
     public struct TokenRequest: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 755) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 801) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -476,7 +598,7 @@ extension StorageV1 {
     ///
     /// k8s.io.api.storage.v1.VolumeAttachment
     public struct VolumeAttachment: BuiltInObject, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 756) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 802) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -511,7 +633,7 @@ extension StorageV1 {
     ///
     /// k8s.io.api.storage.v1.VolumeAttachmentList
     package struct VolumeAttachmentList: TypedMessage, FieldValue {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 757) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 803) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The version of the list, and where a further page of it begins.
@@ -530,7 +652,7 @@ extension StorageV1 {
     ///
     /// k8s.io.api.storage.v1.VolumeAttachmentSource
     public struct VolumeAttachmentSource: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 758) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 804) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -558,7 +680,7 @@ extension StorageV1 {
     ///
     /// k8s.io.api.storage.v1.VolumeAttachmentSpec
     public struct VolumeAttachmentSpec: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 759) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 805) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -593,7 +715,7 @@ extension StorageV1 {
     ///
     /// k8s.io.api.storage.v1.VolumeAttachmentStatus
     public struct VolumeAttachmentStatus: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 760) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 806) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -635,7 +757,7 @@ extension StorageV1 {
     ///
     /// k8s.io.api.storage.v1.VolumeAttributesClass
     public struct VolumeAttributesClass: BuiltInObject, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 761) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 807) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -671,7 +793,7 @@ extension StorageV1 {
     ///
     /// k8s.io.api.storage.v1.VolumeAttributesClassList
     package struct VolumeAttributesClassList: TypedMessage, FieldValue {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 762) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 808) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The version of the list, and where a further page of it begins.
@@ -690,7 +812,7 @@ extension StorageV1 {
     ///
     /// k8s.io.api.storage.v1.VolumeError
     public struct VolumeError: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 763) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 809) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.
@@ -725,7 +847,7 @@ extension StorageV1 {
     ///
     /// k8s.io.api.storage.v1.VolumeNodeResources
     public struct VolumeNodeResources: APIValue, FieldValue {
-        public static var schema: MessageSchema { MessageSchema(tableIndex: 764) }
+        public static var schema: MessageSchema { MessageSchema(tableIndex: 810) }
         public var underlying: Message
         public init(underlying: Message) { self.underlying = underlying }
         /// Creates a value from its fields. Those that are left out stay unset.

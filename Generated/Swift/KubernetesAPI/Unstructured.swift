@@ -6,7 +6,7 @@ package enum Unstructured {}
 extension Unstructured {
     /// martlet.unstructured.Object
     package struct Object: TypedMessage, FieldValue {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 769) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 819) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var metadata: MetaV1.ObjectMeta {
@@ -30,7 +30,7 @@ extension Unstructured {
 
     /// martlet.unstructured.ObjectList
     package struct ObjectList: TypedMessage, FieldValue {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 770) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 820) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var metadata: MetaV1.ListMeta {

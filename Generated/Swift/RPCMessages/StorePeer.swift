@@ -6,7 +6,7 @@ package enum StorePeer {}
 extension StorePeer {
     /// martlet.store.Entry
     package struct Entry: TypedMessage, FieldValue {
-        package static var schema: MessageSchema { MessageSchema(rpcIndex: 567) }
+        package static var schema: MessageSchema { MessageSchema(rpcIndex: 573) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var term: UInt64 {
@@ -30,7 +30,7 @@ extension StorePeer {
 
     /// martlet.store.VoteRequest
     package struct VoteRequest: TypedMessage, FieldValue {
-        package static var schema: MessageSchema { MessageSchema(rpcIndex: 568) }
+        package static var schema: MessageSchema { MessageSchema(rpcIndex: 574) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var lastIndex: UInt64 {
@@ -55,7 +55,7 @@ extension StorePeer {
 
     /// martlet.store.VoteResponse
     package struct VoteResponse: TypedMessage, FieldValue {
-        package static var schema: MessageSchema { MessageSchema(rpcIndex: 569) }
+        package static var schema: MessageSchema { MessageSchema(rpcIndex: 575) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var granted: Bool {
@@ -70,7 +70,7 @@ extension StorePeer {
 
     /// martlet.store.Append
     package struct Append: TypedMessage, FieldValue {
-        package static var schema: MessageSchema { MessageSchema(rpcIndex: 570) }
+        package static var schema: MessageSchema { MessageSchema(rpcIndex: 576) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var previousIndex: UInt64 {
@@ -93,7 +93,7 @@ extension StorePeer {
 
     /// martlet.store.AppendAccepted
     package struct AppendAccepted: TypedMessage, FieldValue {
-        package static var schema: MessageSchema { MessageSchema(rpcIndex: 571) }
+        package static var schema: MessageSchema { MessageSchema(rpcIndex: 577) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var matchIndex: UInt64 {
@@ -104,7 +104,7 @@ extension StorePeer {
 
     /// martlet.store.AppendRejected
     package struct AppendRejected: TypedMessage, FieldValue {
-        package static var schema: MessageSchema { MessageSchema(rpcIndex: 572) }
+        package static var schema: MessageSchema { MessageSchema(rpcIndex: 578) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var previousIndex: UInt64 {
@@ -119,7 +119,7 @@ extension StorePeer {
 
     /// martlet.store.Heartbeat
     package struct Heartbeat: TypedMessage, FieldValue {
-        package static var schema: MessageSchema { MessageSchema(rpcIndex: 573) }
+        package static var schema: MessageSchema { MessageSchema(rpcIndex: 579) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var commitIndex: UInt64 {
@@ -134,7 +134,7 @@ extension StorePeer {
 
     /// martlet.store.HeartbeatResponse
     package struct HeartbeatResponse: TypedMessage, FieldValue {
-        package static var schema: MessageSchema { MessageSchema(rpcIndex: 574) }
+        package static var schema: MessageSchema { MessageSchema(rpcIndex: 580) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var round: UInt64 {
@@ -145,7 +145,7 @@ extension StorePeer {
 
     /// martlet.store.Proposal
     package struct Proposal: TypedMessage, FieldValue {
-        package static var schema: MessageSchema { MessageSchema(rpcIndex: 575) }
+        package static var schema: MessageSchema { MessageSchema(rpcIndex: 581) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var data: [[UInt8]] {
@@ -156,7 +156,7 @@ extension StorePeer {
 
     /// martlet.store.ReadRequest
     package struct ReadRequest: TypedMessage, FieldValue {
-        package static var schema: MessageSchema { MessageSchema(rpcIndex: 576) }
+        package static var schema: MessageSchema { MessageSchema(rpcIndex: 582) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var id: UInt64 {
@@ -167,7 +167,7 @@ extension StorePeer {
 
     /// martlet.store.ReadResponse
     package struct ReadResponse: TypedMessage, FieldValue {
-        package static var schema: MessageSchema { MessageSchema(rpcIndex: 577) }
+        package static var schema: MessageSchema { MessageSchema(rpcIndex: 583) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var id: UInt64 {
@@ -183,7 +183,7 @@ extension StorePeer {
 
     /// martlet.store.Snapshot
     package struct Snapshot: TypedMessage, FieldValue {
-        package static var schema: MessageSchema { MessageSchema(rpcIndex: 578) }
+        package static var schema: MessageSchema { MessageSchema(rpcIndex: 584) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var index: UInt64 {
@@ -202,14 +202,14 @@ extension StorePeer {
 
     /// martlet.store.TimeoutNow
     package struct TimeoutNow: TypedMessage, FieldValue {
-        package static var schema: MessageSchema { MessageSchema(rpcIndex: 579) }
+        package static var schema: MessageSchema { MessageSchema(rpcIndex: 585) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
     }
 
     /// martlet.store.RaftMessage
     package struct RaftMessage: TypedMessage, FieldValue {
-        package static var schema: MessageSchema { MessageSchema(rpcIndex: 580) }
+        package static var schema: MessageSchema { MessageSchema(rpcIndex: 586) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var from: UInt64 {
@@ -276,7 +276,7 @@ extension StorePeer {
 
     /// martlet.store.RaftBatch
     package struct RaftBatch: TypedMessage, FieldValue {
-        package static var schema: MessageSchema { MessageSchema(rpcIndex: 581) }
+        package static var schema: MessageSchema { MessageSchema(rpcIndex: 587) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var messages: [StorePeer.RaftMessage] {
@@ -287,7 +287,7 @@ extension StorePeer {
 
     /// martlet.store.RaftAnswer
     package struct RaftAnswer: TypedMessage, FieldValue {
-        package static var schema: MessageSchema { MessageSchema(rpcIndex: 582) }
+        package static var schema: MessageSchema { MessageSchema(rpcIndex: 588) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
     }
@@ -296,7 +296,7 @@ extension StorePeer {
     ///
     /// martlet.store.SnapshotChunk
     package struct SnapshotChunk: TypedMessage, FieldValue {
-        package static var schema: MessageSchema { MessageSchema(rpcIndex: 583) }
+        package static var schema: MessageSchema { MessageSchema(rpcIndex: 589) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var announcement: StorePeer.RaftMessage {
@@ -317,14 +317,14 @@ extension StorePeer {
 
     /// martlet.store.SnapshotAnswer
     package struct SnapshotAnswer: TypedMessage, FieldValue {
-        package static var schema: MessageSchema { MessageSchema(rpcIndex: 584) }
+        package static var schema: MessageSchema { MessageSchema(rpcIndex: 590) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
     }
 
     /// martlet.store.LeaseRenewal
     package struct LeaseRenewal: TypedMessage, FieldValue {
-        package static var schema: MessageSchema { MessageSchema(rpcIndex: 585) }
+        package static var schema: MessageSchema { MessageSchema(rpcIndex: 591) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var id: Int64 {
@@ -335,7 +335,7 @@ extension StorePeer {
 
     /// martlet.store.LeaseRemainder
     package struct LeaseRemainder: TypedMessage, FieldValue {
-        package static var schema: MessageSchema { MessageSchema(rpcIndex: 586) }
+        package static var schema: MessageSchema { MessageSchema(rpcIndex: 592) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// Seconds; 0 when the lease has lapsed or never was.

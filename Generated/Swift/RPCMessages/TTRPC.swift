@@ -6,7 +6,7 @@ package enum TTRPC {}
 extension TTRPC {
     /// ttrpc.Request
     package struct Request: TypedMessage, FieldValue {
-        package static var schema: MessageSchema { MessageSchema(rpcIndex: 587) }
+        package static var schema: MessageSchema { MessageSchema(rpcIndex: 593) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var service: String {
@@ -33,7 +33,7 @@ extension TTRPC {
 
     /// ttrpc.Response
     package struct Response: TypedMessage, FieldValue {
-        package static var schema: MessageSchema { MessageSchema(rpcIndex: 588) }
+        package static var schema: MessageSchema { MessageSchema(rpcIndex: 594) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var status: GoogleRPC.Status {
@@ -49,7 +49,7 @@ extension TTRPC {
 
     /// ttrpc.StringList
     package struct StringList: TypedMessage, FieldValue {
-        package static var schema: MessageSchema { MessageSchema(rpcIndex: 589) }
+        package static var schema: MessageSchema { MessageSchema(rpcIndex: 595) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var list: [String] {
@@ -60,7 +60,7 @@ extension TTRPC {
 
     /// ttrpc.KeyValue
     package struct KeyValue: TypedMessage, FieldValue {
-        package static var schema: MessageSchema { MessageSchema(rpcIndex: 590) }
+        package static var schema: MessageSchema { MessageSchema(rpcIndex: 596) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var key: String {

@@ -256,7 +256,7 @@ extension FieldNumber {
         @inlinable package static var bindingConditions: Int { 9 }
         @inlinable package static var bindingFailureConditions: Int { 10 }
         @inlinable package static var allowMultipleAllocations: Int { 11 }
-        @inlinable package static var nodeAllocatableResourceMappings: Int { 12 }
+        @inlinable package static var nodeAllocatableResources: Int { 14 }
     }
 
     /// k8s.io.api.resource.v1beta1.Device
@@ -287,6 +287,8 @@ extension FieldNumber {
         @inlinable package static var devices: Int { 6 }
         @inlinable package static var perDeviceNodeSelection: Int { 7 }
         @inlinable package static var sharedCounters: Int { 8 }
+        @inlinable package static var partitionTypeAttribute: Int { 9 }
+        @inlinable package static var skipNodeOperations: Int { 10 }
     }
 
     /// martlet.unstructured.Object

@@ -2,8 +2,7 @@
 struct PublicSurface {
     /// Messages with object metadata that only servers use.
     private static let hidden: Set<String> = [
-        "APIDiscoveryV2.APIGroupDiscovery", "AuditV1.Policy", "CoreV1.PodStatusResult", "CoreV1.RangeAllocation",
-        "Unstructured.Object",
+        "APIDiscoveryV2.APIGroupDiscovery", "AuditV1.Policy", "CoreV1.RangeAllocation", "Unstructured.Object",
     ]
     /// Kinds that have no resource of their own.
     private static let unserved: Set<String> = [

@@ -185,8 +185,8 @@ struct TypedResourceTests {
         let served = Set(ResourceRegistry.withAllFeatures.resources.map(\.schema))
         let others = MessageSchema.all.filter { $0.isKind && $0.metadata == "object" && !served.contains($0) }
         let expected: Set = [
-            "APIGroupDiscovery", "Eviction", "PartialObjectMetadata", "PodStatusResult", "Policy", "RangeAllocation",
-            "Scale", "TokenRequest",
+            "APIGroupDiscovery", "Eviction", "PartialObjectMetadata", "Policy", "RangeAllocation", "Scale",
+            "TokenRequest",
         ]
         #expect(Set(others.map(\.shortName)) == expected)
     }

@@ -3,16 +3,15 @@ import Testing
 
 struct FeatureGateTests {
     @Test(arguments: [
-        ("", [Feature.envFiles]),
-        ("HPAScaleToZero=true, EnvFiles=F", [.hpaScaleToZero]),
-        ("AllBeta=true", [.envFiles, .maxUnavailableStatefulSet]),
-        ("AllBeta=false,AllAlpha=true", [.hpaScaleToZero]),
-        ("EnvFiles=false,AllBeta=true", [.maxUnavailableStatefulSet]),
-        ("EnvFiles=true,EnvFiles=false", []),
+        ("", [Feature.clusterTrustBundle, .envFiles, .hpaScaleToZero]),
+        ("HPAScaleToZero=true, EnvFiles=F", [.clusterTrustBundle, .hpaScaleToZero]),
+        ("AllBeta=false,AllAlpha=true", [.clusterTrustBundle]),
+        ("EnvFiles=true,AllBeta=false,ClusterTrustBundle=0", [.envFiles]),
+        ("EnvFiles=true,EnvFiles=false", [.clusterTrustBundle, .hpaScaleToZero]),
     ])
     func areNamedAsForKubernetes(_ text: String, _ expected: [Feature]) throws {
         let gates = try FeatureGates(parsing: text)
-        let enabled = [Feature.envFiles, .hpaScaleToZero, .maxUnavailableStatefulSet].filter(gates.has)
+        let enabled = [Feature.clusterTrustBundle, .envFiles, .hpaScaleToZero].filter(gates.has)
         #expect(enabled == expected)
         #expect(try FeatureGates(parsing: gates.description) == gates)
     }
@@ -23,9 +22,9 @@ struct FeatureGateTests {
     }
 
     @Test func gatesThatMeanNothingHereKeepTheirDefaultsAndAreNamed() throws {
-        let gates = try FeatureGates(parsing: "WatchListClient=false,GangScheduling=true,WinDSR=true,AllBeta=false")
-        #expect(gates.withoutEffect == ["GangScheduling", "WatchListClient"])
-        #expect(!gates.has(named: "GangScheduling"))
+        let gates = try FeatureGates(parsing: "WatchListClient=false,GenericWorkload=true,WinDSR=true,AllBeta=false")
+        #expect(gates.withoutEffect == ["GenericWorkload", "WatchListClient"])
+        #expect(!gates.has(named: "GenericWorkload"))
     }
 
     @Test(arguments: [

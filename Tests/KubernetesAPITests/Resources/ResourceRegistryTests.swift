@@ -6,10 +6,25 @@ struct ResourceRegistryTests {
     let registry = ResourceRegistry.builtIn
 
     @Test func everyResourceOfTheTableIsThere() {
-        #expect(self.registry.resources.count == 70)
-        #expect(self.registry.groups.count == 23)
+        #expect(self.registry.resources.count == 76)
+        #expect(self.registry.groups.count == 25)
         #expect(self.registry.resources.filter { $0.listKind.isEmpty }.allSatisfy { $0.listSchema == nil })
         #expect(self.registry.resources.filter { !$0.listKind.isEmpty }.allSatisfy { $0.listSchema != nil })
+    }
+
+    /// A cluster that has set the gate while the kind was beta still has manifests and nodes that use that version.
+    @Test(arguments: [
+        ("", "", ["v1"]),
+        ("ClusterTrustBundle=true", "", ["v1", "v1beta1"]),
+        ("AllBeta=true", "", ["v1", "v1beta1"]),
+        ("", "certificates.k8s.io/v1beta1=true", ["v1", "v1beta1"]),
+        ("ClusterTrustBundle=false", "certificates.k8s.io/v1beta1=true", []),
+    ])
+    func aBetaVersionIsServedOnRequest(gates: String, runtimeConfig: String, versions: [String]) throws {
+        var features = try FeatureGates(parsing: gates)
+        try features.apply(runtimeConfig: runtimeConfig)
+        let served = ResourceRegistry.builtIn(with: features).resources.filter { $0.kind == "ClusterTrustBundle" }
+        #expect(served.map(\.version) == versions)
     }
 
     @Test func deploymentIsAsKubernetesServesIt() throws {

@@ -7,6 +7,51 @@
 #endif
 
 #include "kubernetes/authentication/v1.pb-c.h"
+void   k8s__io__api__authentication__v1__attestation_value__init
+                     (K8s__Io__Api__Authentication__V1__AttestationValue         *message)
+{
+  static const K8s__Io__Api__Authentication__V1__AttestationValue init_value = K8S__IO__API__AUTHENTICATION__V1__ATTESTATION_VALUE__INIT;
+  *message = init_value;
+}
+size_t k8s__io__api__authentication__v1__attestation_value__get_packed_size
+                     (const K8s__Io__Api__Authentication__V1__AttestationValue *message)
+{
+  assert(message->base.descriptor == &k8s__io__api__authentication__v1__attestation_value__descriptor);
+  return protobuf_c_message_get_packed_size ((const ProtobufCMessage*)(message));
+}
+size_t k8s__io__api__authentication__v1__attestation_value__pack
+                     (const K8s__Io__Api__Authentication__V1__AttestationValue *message,
+                      uint8_t       *out)
+{
+  assert(message->base.descriptor == &k8s__io__api__authentication__v1__attestation_value__descriptor);
+  return protobuf_c_message_pack ((const ProtobufCMessage*)message, out);
+}
+size_t k8s__io__api__authentication__v1__attestation_value__pack_to_buffer
+                     (const K8s__Io__Api__Authentication__V1__AttestationValue *message,
+                      ProtobufCBuffer *buffer)
+{
+  assert(message->base.descriptor == &k8s__io__api__authentication__v1__attestation_value__descriptor);
+  return protobuf_c_message_pack_to_buffer ((const ProtobufCMessage*)message, buffer);
+}
+K8s__Io__Api__Authentication__V1__AttestationValue *
+       k8s__io__api__authentication__v1__attestation_value__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data)
+{
+  return (K8s__Io__Api__Authentication__V1__AttestationValue *)
+     protobuf_c_message_unpack (&k8s__io__api__authentication__v1__attestation_value__descriptor,
+                                allocator, len, data);
+}
+void   k8s__io__api__authentication__v1__attestation_value__free_unpacked
+                     (K8s__Io__Api__Authentication__V1__AttestationValue *message,
+                      ProtobufCAllocator *allocator)
+{
+  if(!message)
+    return;
+  assert(message->base.descriptor == &k8s__io__api__authentication__v1__attestation_value__descriptor);
+  protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
+}
 void   k8s__io__api__authentication__v1__bound_object_reference__init
                      (K8s__Io__Api__Authentication__V1__BoundObjectReference         *message)
 {
@@ -231,6 +276,12 @@ void   k8s__io__api__authentication__v1__token_request__free_unpacked
     return;
   assert(message->base.descriptor == &k8s__io__api__authentication__v1__token_request__descriptor);
   protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
+}
+void   k8s__io__api__authentication__v1__token_request_spec__attestations_entry__init
+                     (K8s__Io__Api__Authentication__V1__TokenRequestSpec__AttestationsEntry         *message)
+{
+  static const K8s__Io__Api__Authentication__V1__TokenRequestSpec__AttestationsEntry init_value = K8S__IO__API__AUTHENTICATION__V1__TOKEN_REQUEST_SPEC__ATTESTATIONS_ENTRY__INIT;
+  *message = init_value;
 }
 void   k8s__io__api__authentication__v1__token_request_spec__init
                      (K8s__Io__Api__Authentication__V1__TokenRequestSpec         *message)
@@ -508,6 +559,44 @@ void   k8s__io__api__authentication__v1__user_info__free_unpacked
   assert(message->base.descriptor == &k8s__io__api__authentication__v1__user_info__descriptor);
   protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
 }
+static const ProtobufCFieldDescriptor k8s__io__api__authentication__v1__attestation_value__field_descriptors[1] =
+{
+  {
+    "items",
+    1,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_STRING,
+    offsetof(K8s__Io__Api__Authentication__V1__AttestationValue, n_items),
+    offsetof(K8s__Io__Api__Authentication__V1__AttestationValue, items),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned k8s__io__api__authentication__v1__attestation_value__field_indices_by_name[] = {
+  0,   /* field[0] = items */
+};
+static const ProtobufCIntRange k8s__io__api__authentication__v1__attestation_value__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 1 }
+};
+const ProtobufCMessageDescriptor k8s__io__api__authentication__v1__attestation_value__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "k8s.io.api.authentication.v1.AttestationValue",
+  "AttestationValue",
+  "K8s__Io__Api__Authentication__V1__AttestationValue",
+  "k8s.io.api.authentication.v1",
+  sizeof(K8s__Io__Api__Authentication__V1__AttestationValue),
+  1,
+  k8s__io__api__authentication__v1__attestation_value__field_descriptors,
+  k8s__io__api__authentication__v1__attestation_value__field_indices_by_name,
+  1,  k8s__io__api__authentication__v1__attestation_value__number_ranges,
+  (ProtobufCMessageInit) k8s__io__api__authentication__v1__attestation_value__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
 static const ProtobufCFieldDescriptor k8s__io__api__authentication__v1__bound_object_reference__field_descriptors[4] =
 {
   {
@@ -776,7 +865,58 @@ const ProtobufCMessageDescriptor k8s__io__api__authentication__v1__token_request
   (ProtobufCMessageInit) k8s__io__api__authentication__v1__token_request__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor k8s__io__api__authentication__v1__token_request_spec__field_descriptors[3] =
+static const ProtobufCFieldDescriptor k8s__io__api__authentication__v1__token_request_spec__attestations_entry__field_descriptors[2] =
+{
+  {
+    "key",
+    1,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_STRING,
+    0,   /* quantifier_offset */
+    offsetof(K8s__Io__Api__Authentication__V1__TokenRequestSpec__AttestationsEntry, key),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "value",
+    2,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(K8s__Io__Api__Authentication__V1__TokenRequestSpec__AttestationsEntry, value),
+    &k8s__io__api__authentication__v1__attestation_value__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned k8s__io__api__authentication__v1__token_request_spec__attestations_entry__field_indices_by_name[] = {
+  0,   /* field[0] = key */
+  1,   /* field[1] = value */
+};
+static const ProtobufCIntRange k8s__io__api__authentication__v1__token_request_spec__attestations_entry__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 2 }
+};
+const ProtobufCMessageDescriptor k8s__io__api__authentication__v1__token_request_spec__attestations_entry__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "k8s.io.api.authentication.v1.TokenRequestSpec.AttestationsEntry",
+  "AttestationsEntry",
+  "K8s__Io__Api__Authentication__V1__TokenRequestSpec__AttestationsEntry",
+  "k8s.io.api.authentication.v1",
+  sizeof(K8s__Io__Api__Authentication__V1__TokenRequestSpec__AttestationsEntry),
+  2,
+  k8s__io__api__authentication__v1__token_request_spec__attestations_entry__field_descriptors,
+  k8s__io__api__authentication__v1__token_request_spec__attestations_entry__field_indices_by_name,
+  1,  k8s__io__api__authentication__v1__token_request_spec__attestations_entry__number_ranges,
+  (ProtobufCMessageInit) k8s__io__api__authentication__v1__token_request_spec__attestations_entry__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor k8s__io__api__authentication__v1__token_request_spec__field_descriptors[4] =
 {
   {
     "audiences",
@@ -814,8 +954,21 @@ static const ProtobufCFieldDescriptor k8s__io__api__authentication__v1__token_re
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "attestations",
+    5,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(K8s__Io__Api__Authentication__V1__TokenRequestSpec, n_attestations),
+    offsetof(K8s__Io__Api__Authentication__V1__TokenRequestSpec, attestations),
+    &k8s__io__api__authentication__v1__token_request_spec__attestations_entry__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned k8s__io__api__authentication__v1__token_request_spec__field_indices_by_name[] = {
+  3,   /* field[3] = attestations */
   0,   /* field[0] = audiences */
   1,   /* field[1] = boundObjectRef */
   2,   /* field[2] = expirationSeconds */
@@ -824,7 +977,7 @@ static const ProtobufCIntRange k8s__io__api__authentication__v1__token_request_s
 {
   { 1, 0 },
   { 3, 1 },
-  { 0, 3 }
+  { 0, 4 }
 };
 const ProtobufCMessageDescriptor k8s__io__api__authentication__v1__token_request_spec__descriptor =
 {
@@ -834,7 +987,7 @@ const ProtobufCMessageDescriptor k8s__io__api__authentication__v1__token_request
   "K8s__Io__Api__Authentication__V1__TokenRequestSpec",
   "k8s.io.api.authentication.v1",
   sizeof(K8s__Io__Api__Authentication__V1__TokenRequestSpec),
-  3,
+  4,
   k8s__io__api__authentication__v1__token_request_spec__field_descriptors,
   k8s__io__api__authentication__v1__token_request_spec__field_indices_by_name,
   2,  k8s__io__api__authentication__v1__token_request_spec__number_ranges,

@@ -17,12 +17,14 @@ PROTOBUF_C__BEGIN_DECLS
 #include "kubernetes/meta/v1.pb-c.h"
 #include "martlet/options.pb-c.h"
 
+typedef struct K8s__Io__Api__Authentication__V1__AttestationValue K8s__Io__Api__Authentication__V1__AttestationValue;
 typedef struct K8s__Io__Api__Authentication__V1__BoundObjectReference K8s__Io__Api__Authentication__V1__BoundObjectReference;
 typedef struct K8s__Io__Api__Authentication__V1__ExtraValue K8s__Io__Api__Authentication__V1__ExtraValue;
 typedef struct K8s__Io__Api__Authentication__V1__SelfSubjectReview K8s__Io__Api__Authentication__V1__SelfSubjectReview;
 typedef struct K8s__Io__Api__Authentication__V1__SelfSubjectReviewStatus K8s__Io__Api__Authentication__V1__SelfSubjectReviewStatus;
 typedef struct K8s__Io__Api__Authentication__V1__TokenRequest K8s__Io__Api__Authentication__V1__TokenRequest;
 typedef struct K8s__Io__Api__Authentication__V1__TokenRequestSpec K8s__Io__Api__Authentication__V1__TokenRequestSpec;
+typedef struct K8s__Io__Api__Authentication__V1__TokenRequestSpec__AttestationsEntry K8s__Io__Api__Authentication__V1__TokenRequestSpec__AttestationsEntry;
 typedef struct K8s__Io__Api__Authentication__V1__TokenRequestStatus K8s__Io__Api__Authentication__V1__TokenRequestStatus;
 typedef struct K8s__Io__Api__Authentication__V1__TokenReview K8s__Io__Api__Authentication__V1__TokenReview;
 typedef struct K8s__Io__Api__Authentication__V1__TokenReviewSpec K8s__Io__Api__Authentication__V1__TokenReviewSpec;
@@ -35,6 +37,23 @@ typedef struct K8s__Io__Api__Authentication__V1__UserInfo__ExtraEntry K8s__Io__A
 
 
 /* --- messages --- */
+
+/*
+ * The values of one attestation.
+ */
+struct  K8s__Io__Api__Authentication__V1__AttestationValue
+{
+  ProtobufCMessage base;
+  /*
+   * The values.
+   */
+  size_t n_items;
+  char **items;
+};
+#define K8S__IO__API__AUTHENTICATION__V1__ATTESTATION_VALUE__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&k8s__io__api__authentication__v1__attestation_value__descriptor) \
+    , 0,NULL }
+
 
 /*
  * Names the object that a token is bound to.
@@ -141,6 +160,17 @@ struct  K8s__Io__Api__Authentication__V1__TokenRequest
     , NULL, NULL, NULL }
 
 
+struct  K8s__Io__Api__Authentication__V1__TokenRequestSpec__AttestationsEntry
+{
+  ProtobufCMessage base;
+  char *key;
+  K8s__Io__Api__Authentication__V1__AttestationValue *value;
+};
+#define K8S__IO__API__AUTHENTICATION__V1__TOKEN_REQUEST_SPEC__ATTESTATIONS_ENTRY__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&k8s__io__api__authentication__v1__token_request_spec__attestations_entry__descriptor) \
+    , NULL, NULL }
+
+
 /*
  * What a token shall be for.
  */
@@ -161,10 +191,15 @@ struct  K8s__Io__Api__Authentication__V1__TokenRequestSpec
    */
   protobuf_c_boolean has_expirationseconds;
   int64_t expirationseconds;
+  /*
+   * Further claims that the token shall make, for admission webhooks.
+   */
+  size_t n_attestations;
+  K8s__Io__Api__Authentication__V1__TokenRequestSpec__AttestationsEntry **attestations;
 };
 #define K8S__IO__API__AUTHENTICATION__V1__TOKEN_REQUEST_SPEC__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&k8s__io__api__authentication__v1__token_request_spec__descriptor) \
-    , 0,NULL, NULL, 0, 0 }
+    , 0,NULL, NULL, 0, 0, 0,NULL }
 
 
 /*
@@ -303,6 +338,25 @@ struct  K8s__Io__Api__Authentication__V1__UserInfo
     , NULL, NULL, 0,NULL, 0,NULL }
 
 
+/* K8s__Io__Api__Authentication__V1__AttestationValue methods */
+void   k8s__io__api__authentication__v1__attestation_value__init
+                     (K8s__Io__Api__Authentication__V1__AttestationValue         *message);
+size_t k8s__io__api__authentication__v1__attestation_value__get_packed_size
+                     (const K8s__Io__Api__Authentication__V1__AttestationValue   *message);
+size_t k8s__io__api__authentication__v1__attestation_value__pack
+                     (const K8s__Io__Api__Authentication__V1__AttestationValue   *message,
+                      uint8_t             *out);
+size_t k8s__io__api__authentication__v1__attestation_value__pack_to_buffer
+                     (const K8s__Io__Api__Authentication__V1__AttestationValue   *message,
+                      ProtobufCBuffer     *buffer);
+K8s__Io__Api__Authentication__V1__AttestationValue *
+       k8s__io__api__authentication__v1__attestation_value__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data);
+void   k8s__io__api__authentication__v1__attestation_value__free_unpacked
+                     (K8s__Io__Api__Authentication__V1__AttestationValue *message,
+                      ProtobufCAllocator *allocator);
 /* K8s__Io__Api__Authentication__V1__BoundObjectReference methods */
 void   k8s__io__api__authentication__v1__bound_object_reference__init
                      (K8s__Io__Api__Authentication__V1__BoundObjectReference         *message);
@@ -398,6 +452,9 @@ K8s__Io__Api__Authentication__V1__TokenRequest *
 void   k8s__io__api__authentication__v1__token_request__free_unpacked
                      (K8s__Io__Api__Authentication__V1__TokenRequest *message,
                       ProtobufCAllocator *allocator);
+/* K8s__Io__Api__Authentication__V1__TokenRequestSpec__AttestationsEntry methods */
+void   k8s__io__api__authentication__v1__token_request_spec__attestations_entry__init
+                     (K8s__Io__Api__Authentication__V1__TokenRequestSpec__AttestationsEntry         *message);
 /* K8s__Io__Api__Authentication__V1__TokenRequestSpec methods */
 void   k8s__io__api__authentication__v1__token_request_spec__init
                      (K8s__Io__Api__Authentication__V1__TokenRequestSpec         *message);
@@ -517,6 +574,9 @@ void   k8s__io__api__authentication__v1__user_info__free_unpacked
                       ProtobufCAllocator *allocator);
 /* --- per-message closures --- */
 
+typedef void (*K8s__Io__Api__Authentication__V1__AttestationValue_Closure)
+                 (const K8s__Io__Api__Authentication__V1__AttestationValue *message,
+                  void *closure_data);
 typedef void (*K8s__Io__Api__Authentication__V1__BoundObjectReference_Closure)
                  (const K8s__Io__Api__Authentication__V1__BoundObjectReference *message,
                   void *closure_data);
@@ -531,6 +591,9 @@ typedef void (*K8s__Io__Api__Authentication__V1__SelfSubjectReviewStatus_Closure
                   void *closure_data);
 typedef void (*K8s__Io__Api__Authentication__V1__TokenRequest_Closure)
                  (const K8s__Io__Api__Authentication__V1__TokenRequest *message,
+                  void *closure_data);
+typedef void (*K8s__Io__Api__Authentication__V1__TokenRequestSpec__AttestationsEntry_Closure)
+                 (const K8s__Io__Api__Authentication__V1__TokenRequestSpec__AttestationsEntry *message,
                   void *closure_data);
 typedef void (*K8s__Io__Api__Authentication__V1__TokenRequestSpec_Closure)
                  (const K8s__Io__Api__Authentication__V1__TokenRequestSpec *message,
@@ -559,12 +622,14 @@ typedef void (*K8s__Io__Api__Authentication__V1__UserInfo_Closure)
 
 /* --- descriptors --- */
 
+extern const ProtobufCMessageDescriptor k8s__io__api__authentication__v1__attestation_value__descriptor;
 extern const ProtobufCMessageDescriptor k8s__io__api__authentication__v1__bound_object_reference__descriptor;
 extern const ProtobufCMessageDescriptor k8s__io__api__authentication__v1__extra_value__descriptor;
 extern const ProtobufCMessageDescriptor k8s__io__api__authentication__v1__self_subject_review__descriptor;
 extern const ProtobufCMessageDescriptor k8s__io__api__authentication__v1__self_subject_review_status__descriptor;
 extern const ProtobufCMessageDescriptor k8s__io__api__authentication__v1__token_request__descriptor;
 extern const ProtobufCMessageDescriptor k8s__io__api__authentication__v1__token_request_spec__descriptor;
+extern const ProtobufCMessageDescriptor k8s__io__api__authentication__v1__token_request_spec__attestations_entry__descriptor;
 extern const ProtobufCMessageDescriptor k8s__io__api__authentication__v1__token_request_status__descriptor;
 extern const ProtobufCMessageDescriptor k8s__io__api__authentication__v1__token_review__descriptor;
 extern const ProtobufCMessageDescriptor k8s__io__api__authentication__v1__token_review_spec__descriptor;

@@ -1389,7 +1389,7 @@ const ProtobufCMessageDescriptor k8s__io__api__autoscaling__v1__horizontal_pod_a
   (ProtobufCMessageInit) k8s__io__api__autoscaling__v1__horizontal_pod_autoscaler__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor k8s__io__api__autoscaling__v1__horizontal_pod_autoscaler_condition__field_descriptors[5] =
+static const ProtobufCFieldDescriptor k8s__io__api__autoscaling__v1__horizontal_pod_autoscaler_condition__field_descriptors[6] =
 {
   {
     "type",
@@ -1451,10 +1451,23 @@ static const ProtobufCFieldDescriptor k8s__io__api__autoscaling__v1__horizontal_
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "observedGeneration",
+    6,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_INT64,
+    offsetof(K8s__Io__Api__Autoscaling__V1__HorizontalPodAutoscalerCondition, has_observedgeneration),
+    offsetof(K8s__Io__Api__Autoscaling__V1__HorizontalPodAutoscalerCondition, observedgeneration),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned k8s__io__api__autoscaling__v1__horizontal_pod_autoscaler_condition__field_indices_by_name[] = {
   2,   /* field[2] = lastTransitionTime */
   4,   /* field[4] = message */
+  5,   /* field[5] = observedGeneration */
   3,   /* field[3] = reason */
   1,   /* field[1] = status */
   0,   /* field[0] = type */
@@ -1462,7 +1475,7 @@ static const unsigned k8s__io__api__autoscaling__v1__horizontal_pod_autoscaler_c
 static const ProtobufCIntRange k8s__io__api__autoscaling__v1__horizontal_pod_autoscaler_condition__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 5 }
+  { 0, 6 }
 };
 const ProtobufCMessageDescriptor k8s__io__api__autoscaling__v1__horizontal_pod_autoscaler_condition__descriptor =
 {
@@ -1472,7 +1485,7 @@ const ProtobufCMessageDescriptor k8s__io__api__autoscaling__v1__horizontal_pod_a
   "K8s__Io__Api__Autoscaling__V1__HorizontalPodAutoscalerCondition",
   "k8s.io.api.autoscaling.v1",
   sizeof(K8s__Io__Api__Autoscaling__V1__HorizontalPodAutoscalerCondition),
-  5,
+  6,
   k8s__io__api__autoscaling__v1__horizontal_pod_autoscaler_condition__field_descriptors,
   k8s__io__api__autoscaling__v1__horizontal_pod_autoscaler_condition__field_indices_by_name,
   1,  k8s__io__api__autoscaling__v1__horizontal_pod_autoscaler_condition__number_ranges,

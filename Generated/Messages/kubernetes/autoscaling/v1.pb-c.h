@@ -174,10 +174,15 @@ struct  K8s__Io__Api__Autoscaling__V1__HorizontalPodAutoscalerCondition
    * A sentence, for people, on why the condition has its status.
    */
   char *message;
+  /*
+   * The autoscaler's generation for which the condition was set.
+   */
+  protobuf_c_boolean has_observedgeneration;
+  int64_t observedgeneration;
 };
 #define K8S__IO__API__AUTOSCALING__V1__HORIZONTAL_POD_AUTOSCALER_CONDITION__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&k8s__io__api__autoscaling__v1__horizontal_pod_autoscaler_condition__descriptor) \
-    , NULL, NULL, NULL, NULL, NULL }
+    , NULL, NULL, NULL, NULL, NULL, 0, 0 }
 
 
 /*

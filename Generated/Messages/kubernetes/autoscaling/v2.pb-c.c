@@ -1637,7 +1637,7 @@ const ProtobufCMessageDescriptor k8s__io__api__autoscaling__v2__horizontal_pod_a
   (ProtobufCMessageInit) k8s__io__api__autoscaling__v2__horizontal_pod_autoscaler_behavior__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor k8s__io__api__autoscaling__v2__horizontal_pod_autoscaler_condition__field_descriptors[5] =
+static const ProtobufCFieldDescriptor k8s__io__api__autoscaling__v2__horizontal_pod_autoscaler_condition__field_descriptors[6] =
 {
   {
     "type",
@@ -1699,10 +1699,23 @@ static const ProtobufCFieldDescriptor k8s__io__api__autoscaling__v2__horizontal_
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "observedGeneration",
+    6,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_INT64,
+    offsetof(K8s__Io__Api__Autoscaling__V2__HorizontalPodAutoscalerCondition, has_observedgeneration),
+    offsetof(K8s__Io__Api__Autoscaling__V2__HorizontalPodAutoscalerCondition, observedgeneration),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned k8s__io__api__autoscaling__v2__horizontal_pod_autoscaler_condition__field_indices_by_name[] = {
   2,   /* field[2] = lastTransitionTime */
   4,   /* field[4] = message */
+  5,   /* field[5] = observedGeneration */
   3,   /* field[3] = reason */
   1,   /* field[1] = status */
   0,   /* field[0] = type */
@@ -1710,7 +1723,7 @@ static const unsigned k8s__io__api__autoscaling__v2__horizontal_pod_autoscaler_c
 static const ProtobufCIntRange k8s__io__api__autoscaling__v2__horizontal_pod_autoscaler_condition__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 5 }
+  { 0, 6 }
 };
 const ProtobufCMessageDescriptor k8s__io__api__autoscaling__v2__horizontal_pod_autoscaler_condition__descriptor =
 {
@@ -1720,7 +1733,7 @@ const ProtobufCMessageDescriptor k8s__io__api__autoscaling__v2__horizontal_pod_a
   "K8s__Io__Api__Autoscaling__V2__HorizontalPodAutoscalerCondition",
   "k8s.io.api.autoscaling.v2",
   sizeof(K8s__Io__Api__Autoscaling__V2__HorizontalPodAutoscalerCondition),
-  5,
+  6,
   k8s__io__api__autoscaling__v2__horizontal_pod_autoscaler_condition__field_descriptors,
   k8s__io__api__autoscaling__v2__horizontal_pod_autoscaler_condition__field_indices_by_name,
   1,  k8s__io__api__autoscaling__v2__horizontal_pod_autoscaler_condition__number_ranges,

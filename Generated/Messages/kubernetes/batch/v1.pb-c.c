@@ -322,6 +322,51 @@ void   k8s__io__api__batch__v1__job_list__free_unpacked
   assert(message->base.descriptor == &k8s__io__api__batch__v1__job_list__descriptor);
   protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
 }
+void   k8s__io__api__batch__v1__job_scheduling_configuration__init
+                     (K8s__Io__Api__Batch__V1__JobSchedulingConfiguration         *message)
+{
+  static const K8s__Io__Api__Batch__V1__JobSchedulingConfiguration init_value = K8S__IO__API__BATCH__V1__JOB_SCHEDULING_CONFIGURATION__INIT;
+  *message = init_value;
+}
+size_t k8s__io__api__batch__v1__job_scheduling_configuration__get_packed_size
+                     (const K8s__Io__Api__Batch__V1__JobSchedulingConfiguration *message)
+{
+  assert(message->base.descriptor == &k8s__io__api__batch__v1__job_scheduling_configuration__descriptor);
+  return protobuf_c_message_get_packed_size ((const ProtobufCMessage*)(message));
+}
+size_t k8s__io__api__batch__v1__job_scheduling_configuration__pack
+                     (const K8s__Io__Api__Batch__V1__JobSchedulingConfiguration *message,
+                      uint8_t       *out)
+{
+  assert(message->base.descriptor == &k8s__io__api__batch__v1__job_scheduling_configuration__descriptor);
+  return protobuf_c_message_pack ((const ProtobufCMessage*)message, out);
+}
+size_t k8s__io__api__batch__v1__job_scheduling_configuration__pack_to_buffer
+                     (const K8s__Io__Api__Batch__V1__JobSchedulingConfiguration *message,
+                      ProtobufCBuffer *buffer)
+{
+  assert(message->base.descriptor == &k8s__io__api__batch__v1__job_scheduling_configuration__descriptor);
+  return protobuf_c_message_pack_to_buffer ((const ProtobufCMessage*)message, buffer);
+}
+K8s__Io__Api__Batch__V1__JobSchedulingConfiguration *
+       k8s__io__api__batch__v1__job_scheduling_configuration__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data)
+{
+  return (K8s__Io__Api__Batch__V1__JobSchedulingConfiguration *)
+     protobuf_c_message_unpack (&k8s__io__api__batch__v1__job_scheduling_configuration__descriptor,
+                                allocator, len, data);
+}
+void   k8s__io__api__batch__v1__job_scheduling_configuration__free_unpacked
+                     (K8s__Io__Api__Batch__V1__JobSchedulingConfiguration *message,
+                      ProtobufCAllocator *allocator)
+{
+  if(!message)
+    return;
+  assert(message->base.descriptor == &k8s__io__api__batch__v1__job_scheduling_configuration__descriptor);
+  protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
+}
 void   k8s__io__api__batch__v1__job_spec__init
                      (K8s__Io__Api__Batch__V1__JobSpec         *message)
 {
@@ -1299,7 +1344,84 @@ const ProtobufCMessageDescriptor k8s__io__api__batch__v1__job_list__descriptor =
   (ProtobufCMessageInit) k8s__io__api__batch__v1__job_list__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor k8s__io__api__batch__v1__job_spec__field_descriptors[16] =
+static const ProtobufCFieldDescriptor k8s__io__api__batch__v1__job_scheduling_configuration__field_descriptors[4] =
+{
+  {
+    "schedulingPolicy",
+    1,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(K8s__Io__Api__Batch__V1__JobSchedulingConfiguration, schedulingpolicy),
+    &k8s__io__api__scheduling__v1alpha3__workload_pod_group_scheduling_policy__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "schedulingConstraints",
+    2,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(K8s__Io__Api__Batch__V1__JobSchedulingConfiguration, schedulingconstraints),
+    &k8s__io__api__scheduling__v1alpha3__workload_pod_group_scheduling_constraints__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "disruptionMode",
+    3,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(K8s__Io__Api__Batch__V1__JobSchedulingConfiguration, disruptionmode),
+    &k8s__io__api__scheduling__v1alpha3__workload_pod_group_disruption_mode__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "resourceClaims",
+    4,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(K8s__Io__Api__Batch__V1__JobSchedulingConfiguration, n_resourceclaims),
+    offsetof(K8s__Io__Api__Batch__V1__JobSchedulingConfiguration, resourceclaims),
+    &k8s__io__api__scheduling__v1alpha3__workload_pod_group_resource_claim__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned k8s__io__api__batch__v1__job_scheduling_configuration__field_indices_by_name[] = {
+  2,   /* field[2] = disruptionMode */
+  3,   /* field[3] = resourceClaims */
+  1,   /* field[1] = schedulingConstraints */
+  0,   /* field[0] = schedulingPolicy */
+};
+static const ProtobufCIntRange k8s__io__api__batch__v1__job_scheduling_configuration__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 4 }
+};
+const ProtobufCMessageDescriptor k8s__io__api__batch__v1__job_scheduling_configuration__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "k8s.io.api.batch.v1.JobSchedulingConfiguration",
+  "JobSchedulingConfiguration",
+  "K8s__Io__Api__Batch__V1__JobSchedulingConfiguration",
+  "k8s.io.api.batch.v1",
+  sizeof(K8s__Io__Api__Batch__V1__JobSchedulingConfiguration),
+  4,
+  k8s__io__api__batch__v1__job_scheduling_configuration__field_descriptors,
+  k8s__io__api__batch__v1__job_scheduling_configuration__field_indices_by_name,
+  1,  k8s__io__api__batch__v1__job_scheduling_configuration__number_ranges,
+  (ProtobufCMessageInit) k8s__io__api__batch__v1__job_scheduling_configuration__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor k8s__io__api__batch__v1__job_spec__field_descriptors[17] =
 {
   {
     "parallelism",
@@ -1493,6 +1615,18 @@ static const ProtobufCFieldDescriptor k8s__io__api__batch__v1__job_spec__field_d
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "scheduling",
+    17,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(K8s__Io__Api__Batch__V1__JobSpec, scheduling),
+    &k8s__io__api__batch__v1__job_scheduling_configuration__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned k8s__io__api__batch__v1__job_spec__field_indices_by_name[] = {
   2,   /* field[2] = activeDeadlineSeconds */
@@ -1506,6 +1640,7 @@ static const unsigned k8s__io__api__batch__v1__job_spec__field_indices_by_name[]
   0,   /* field[0] = parallelism */
   10,   /* field[10] = podFailurePolicy */
   13,   /* field[13] = podReplacementPolicy */
+  16,   /* field[16] = scheduling */
   3,   /* field[3] = selector */
   15,   /* field[15] = successPolicy */
   9,   /* field[9] = suspend */
@@ -1515,7 +1650,7 @@ static const unsigned k8s__io__api__batch__v1__job_spec__field_indices_by_name[]
 static const ProtobufCIntRange k8s__io__api__batch__v1__job_spec__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 16 }
+  { 0, 17 }
 };
 const ProtobufCMessageDescriptor k8s__io__api__batch__v1__job_spec__descriptor =
 {
@@ -1525,7 +1660,7 @@ const ProtobufCMessageDescriptor k8s__io__api__batch__v1__job_spec__descriptor =
   "K8s__Io__Api__Batch__V1__JobSpec",
   "k8s.io.api.batch.v1",
   sizeof(K8s__Io__Api__Batch__V1__JobSpec),
-  16,
+  17,
   k8s__io__api__batch__v1__job_spec__field_descriptors,
   k8s__io__api__batch__v1__job_spec__field_indices_by_name,
   1,  k8s__io__api__batch__v1__job_spec__number_ranges,

@@ -16,6 +16,7 @@ PROTOBUF_C__BEGIN_DECLS
 
 #include "kubernetes/core/v1.pb-c.h"
 #include "kubernetes/meta/v1.pb-c.h"
+#include "kubernetes/scheduling/v1alpha3.pb-c.h"
 #include "martlet/options.pb-c.h"
 
 typedef struct K8s__Io__Api__Batch__V1__CronJob K8s__Io__Api__Batch__V1__CronJob;
@@ -25,6 +26,7 @@ typedef struct K8s__Io__Api__Batch__V1__CronJobStatus K8s__Io__Api__Batch__V1__C
 typedef struct K8s__Io__Api__Batch__V1__Job K8s__Io__Api__Batch__V1__Job;
 typedef struct K8s__Io__Api__Batch__V1__JobCondition K8s__Io__Api__Batch__V1__JobCondition;
 typedef struct K8s__Io__Api__Batch__V1__JobList K8s__Io__Api__Batch__V1__JobList;
+typedef struct K8s__Io__Api__Batch__V1__JobSchedulingConfiguration K8s__Io__Api__Batch__V1__JobSchedulingConfiguration;
 typedef struct K8s__Io__Api__Batch__V1__JobSpec K8s__Io__Api__Batch__V1__JobSpec;
 typedef struct K8s__Io__Api__Batch__V1__JobStatus K8s__Io__Api__Batch__V1__JobStatus;
 typedef struct K8s__Io__Api__Batch__V1__JobTemplateSpec K8s__Io__Api__Batch__V1__JobTemplateSpec;
@@ -243,6 +245,35 @@ struct  K8s__Io__Api__Batch__V1__JobList
 
 
 /*
+ * How a Job's pods are scheduled as a group.
+ */
+struct  K8s__Io__Api__Batch__V1__JobSchedulingConfiguration
+{
+  ProtobufCMessage base;
+  /*
+   * Whether the pods are scheduled one by one, or all at once.
+   */
+  K8s__Io__Api__Scheduling__V1alpha3__WorkloadPodGroupSchedulingPolicy *schedulingpolicy;
+  /*
+   * Where the group may be placed.
+   */
+  K8s__Io__Api__Scheduling__V1alpha3__WorkloadPodGroupSchedulingConstraints *schedulingconstraints;
+  /*
+   * Whether preemption takes single pods, or the whole group.
+   */
+  K8s__Io__Api__Scheduling__V1alpha3__WorkloadPodGroupDisruptionMode *disruptionmode;
+  /*
+   * The ResourceClaims that the pods share.
+   */
+  size_t n_resourceclaims;
+  K8s__Io__Api__Scheduling__V1alpha3__WorkloadPodGroupResourceClaim **resourceclaims;
+};
+#define K8S__IO__API__BATCH__V1__JOB_SCHEDULING_CONFIGURATION__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&k8s__io__api__batch__v1__job_scheduling_configuration__descriptor) \
+    , NULL, NULL, NULL, 0,NULL }
+
+
+/*
  * The pods that a Job wants.
  */
 struct  K8s__Io__Api__Batch__V1__JobSpec
@@ -323,10 +354,14 @@ struct  K8s__Io__Api__Batch__V1__JobSpec
    * When the Job has succeeded already before all indexes have. Only with completionMode Indexed.
    */
   K8s__Io__Api__Batch__V1__SuccessPolicy *successpolicy;
+  /*
+   * How the Job's pods are scheduled as a group.
+   */
+  K8s__Io__Api__Batch__V1__JobSchedulingConfiguration *scheduling;
 };
 #define K8S__IO__API__BATCH__V1__JOB_SPEC__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&k8s__io__api__batch__v1__job_spec__descriptor) \
-    , 0, 0, 0, 0, 0, 0, NULL, 0, 0, NULL, 0, 0, 0, 0, NULL, 0, 0, NULL, 0, 0, 0, 0, NULL, NULL, NULL }
+    , 0, 0, 0, 0, 0, 0, NULL, 0, 0, NULL, 0, 0, 0, 0, NULL, 0, 0, NULL, 0, 0, 0, 0, NULL, NULL, NULL, NULL }
 
 
 /*
@@ -691,6 +726,25 @@ K8s__Io__Api__Batch__V1__JobList *
 void   k8s__io__api__batch__v1__job_list__free_unpacked
                      (K8s__Io__Api__Batch__V1__JobList *message,
                       ProtobufCAllocator *allocator);
+/* K8s__Io__Api__Batch__V1__JobSchedulingConfiguration methods */
+void   k8s__io__api__batch__v1__job_scheduling_configuration__init
+                     (K8s__Io__Api__Batch__V1__JobSchedulingConfiguration         *message);
+size_t k8s__io__api__batch__v1__job_scheduling_configuration__get_packed_size
+                     (const K8s__Io__Api__Batch__V1__JobSchedulingConfiguration   *message);
+size_t k8s__io__api__batch__v1__job_scheduling_configuration__pack
+                     (const K8s__Io__Api__Batch__V1__JobSchedulingConfiguration   *message,
+                      uint8_t             *out);
+size_t k8s__io__api__batch__v1__job_scheduling_configuration__pack_to_buffer
+                     (const K8s__Io__Api__Batch__V1__JobSchedulingConfiguration   *message,
+                      ProtobufCBuffer     *buffer);
+K8s__Io__Api__Batch__V1__JobSchedulingConfiguration *
+       k8s__io__api__batch__v1__job_scheduling_configuration__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data);
+void   k8s__io__api__batch__v1__job_scheduling_configuration__free_unpacked
+                     (K8s__Io__Api__Batch__V1__JobSchedulingConfiguration *message,
+                      ProtobufCAllocator *allocator);
 /* K8s__Io__Api__Batch__V1__JobSpec methods */
 void   k8s__io__api__batch__v1__job_spec__init
                      (K8s__Io__Api__Batch__V1__JobSpec         *message);
@@ -904,6 +958,9 @@ typedef void (*K8s__Io__Api__Batch__V1__JobCondition_Closure)
 typedef void (*K8s__Io__Api__Batch__V1__JobList_Closure)
                  (const K8s__Io__Api__Batch__V1__JobList *message,
                   void *closure_data);
+typedef void (*K8s__Io__Api__Batch__V1__JobSchedulingConfiguration_Closure)
+                 (const K8s__Io__Api__Batch__V1__JobSchedulingConfiguration *message,
+                  void *closure_data);
 typedef void (*K8s__Io__Api__Batch__V1__JobSpec_Closure)
                  (const K8s__Io__Api__Batch__V1__JobSpec *message,
                   void *closure_data);
@@ -947,6 +1004,7 @@ extern const ProtobufCMessageDescriptor k8s__io__api__batch__v1__cron_job_status
 extern const ProtobufCMessageDescriptor k8s__io__api__batch__v1__job__descriptor;
 extern const ProtobufCMessageDescriptor k8s__io__api__batch__v1__job_condition__descriptor;
 extern const ProtobufCMessageDescriptor k8s__io__api__batch__v1__job_list__descriptor;
+extern const ProtobufCMessageDescriptor k8s__io__api__batch__v1__job_scheduling_configuration__descriptor;
 extern const ProtobufCMessageDescriptor k8s__io__api__batch__v1__job_spec__descriptor;
 extern const ProtobufCMessageDescriptor k8s__io__api__batch__v1__job_status__descriptor;
 extern const ProtobufCMessageDescriptor k8s__io__api__batch__v1__job_template_spec__descriptor;

@@ -238,6 +238,141 @@ void   k8s__io__api__certificates__v1__certificate_signing_request_status__free_
   assert(message->base.descriptor == &k8s__io__api__certificates__v1__certificate_signing_request_status__descriptor);
   protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
 }
+void   k8s__io__api__certificates__v1__cluster_trust_bundle__init
+                     (K8s__Io__Api__Certificates__V1__ClusterTrustBundle         *message)
+{
+  static const K8s__Io__Api__Certificates__V1__ClusterTrustBundle init_value = K8S__IO__API__CERTIFICATES__V1__CLUSTER_TRUST_BUNDLE__INIT;
+  *message = init_value;
+}
+size_t k8s__io__api__certificates__v1__cluster_trust_bundle__get_packed_size
+                     (const K8s__Io__Api__Certificates__V1__ClusterTrustBundle *message)
+{
+  assert(message->base.descriptor == &k8s__io__api__certificates__v1__cluster_trust_bundle__descriptor);
+  return protobuf_c_message_get_packed_size ((const ProtobufCMessage*)(message));
+}
+size_t k8s__io__api__certificates__v1__cluster_trust_bundle__pack
+                     (const K8s__Io__Api__Certificates__V1__ClusterTrustBundle *message,
+                      uint8_t       *out)
+{
+  assert(message->base.descriptor == &k8s__io__api__certificates__v1__cluster_trust_bundle__descriptor);
+  return protobuf_c_message_pack ((const ProtobufCMessage*)message, out);
+}
+size_t k8s__io__api__certificates__v1__cluster_trust_bundle__pack_to_buffer
+                     (const K8s__Io__Api__Certificates__V1__ClusterTrustBundle *message,
+                      ProtobufCBuffer *buffer)
+{
+  assert(message->base.descriptor == &k8s__io__api__certificates__v1__cluster_trust_bundle__descriptor);
+  return protobuf_c_message_pack_to_buffer ((const ProtobufCMessage*)message, buffer);
+}
+K8s__Io__Api__Certificates__V1__ClusterTrustBundle *
+       k8s__io__api__certificates__v1__cluster_trust_bundle__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data)
+{
+  return (K8s__Io__Api__Certificates__V1__ClusterTrustBundle *)
+     protobuf_c_message_unpack (&k8s__io__api__certificates__v1__cluster_trust_bundle__descriptor,
+                                allocator, len, data);
+}
+void   k8s__io__api__certificates__v1__cluster_trust_bundle__free_unpacked
+                     (K8s__Io__Api__Certificates__V1__ClusterTrustBundle *message,
+                      ProtobufCAllocator *allocator)
+{
+  if(!message)
+    return;
+  assert(message->base.descriptor == &k8s__io__api__certificates__v1__cluster_trust_bundle__descriptor);
+  protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
+}
+void   k8s__io__api__certificates__v1__cluster_trust_bundle_list__init
+                     (K8s__Io__Api__Certificates__V1__ClusterTrustBundleList         *message)
+{
+  static const K8s__Io__Api__Certificates__V1__ClusterTrustBundleList init_value = K8S__IO__API__CERTIFICATES__V1__CLUSTER_TRUST_BUNDLE_LIST__INIT;
+  *message = init_value;
+}
+size_t k8s__io__api__certificates__v1__cluster_trust_bundle_list__get_packed_size
+                     (const K8s__Io__Api__Certificates__V1__ClusterTrustBundleList *message)
+{
+  assert(message->base.descriptor == &k8s__io__api__certificates__v1__cluster_trust_bundle_list__descriptor);
+  return protobuf_c_message_get_packed_size ((const ProtobufCMessage*)(message));
+}
+size_t k8s__io__api__certificates__v1__cluster_trust_bundle_list__pack
+                     (const K8s__Io__Api__Certificates__V1__ClusterTrustBundleList *message,
+                      uint8_t       *out)
+{
+  assert(message->base.descriptor == &k8s__io__api__certificates__v1__cluster_trust_bundle_list__descriptor);
+  return protobuf_c_message_pack ((const ProtobufCMessage*)message, out);
+}
+size_t k8s__io__api__certificates__v1__cluster_trust_bundle_list__pack_to_buffer
+                     (const K8s__Io__Api__Certificates__V1__ClusterTrustBundleList *message,
+                      ProtobufCBuffer *buffer)
+{
+  assert(message->base.descriptor == &k8s__io__api__certificates__v1__cluster_trust_bundle_list__descriptor);
+  return protobuf_c_message_pack_to_buffer ((const ProtobufCMessage*)message, buffer);
+}
+K8s__Io__Api__Certificates__V1__ClusterTrustBundleList *
+       k8s__io__api__certificates__v1__cluster_trust_bundle_list__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data)
+{
+  return (K8s__Io__Api__Certificates__V1__ClusterTrustBundleList *)
+     protobuf_c_message_unpack (&k8s__io__api__certificates__v1__cluster_trust_bundle_list__descriptor,
+                                allocator, len, data);
+}
+void   k8s__io__api__certificates__v1__cluster_trust_bundle_list__free_unpacked
+                     (K8s__Io__Api__Certificates__V1__ClusterTrustBundleList *message,
+                      ProtobufCAllocator *allocator)
+{
+  if(!message)
+    return;
+  assert(message->base.descriptor == &k8s__io__api__certificates__v1__cluster_trust_bundle_list__descriptor);
+  protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
+}
+void   k8s__io__api__certificates__v1__cluster_trust_bundle_spec__init
+                     (K8s__Io__Api__Certificates__V1__ClusterTrustBundleSpec         *message)
+{
+  static const K8s__Io__Api__Certificates__V1__ClusterTrustBundleSpec init_value = K8S__IO__API__CERTIFICATES__V1__CLUSTER_TRUST_BUNDLE_SPEC__INIT;
+  *message = init_value;
+}
+size_t k8s__io__api__certificates__v1__cluster_trust_bundle_spec__get_packed_size
+                     (const K8s__Io__Api__Certificates__V1__ClusterTrustBundleSpec *message)
+{
+  assert(message->base.descriptor == &k8s__io__api__certificates__v1__cluster_trust_bundle_spec__descriptor);
+  return protobuf_c_message_get_packed_size ((const ProtobufCMessage*)(message));
+}
+size_t k8s__io__api__certificates__v1__cluster_trust_bundle_spec__pack
+                     (const K8s__Io__Api__Certificates__V1__ClusterTrustBundleSpec *message,
+                      uint8_t       *out)
+{
+  assert(message->base.descriptor == &k8s__io__api__certificates__v1__cluster_trust_bundle_spec__descriptor);
+  return protobuf_c_message_pack ((const ProtobufCMessage*)message, out);
+}
+size_t k8s__io__api__certificates__v1__cluster_trust_bundle_spec__pack_to_buffer
+                     (const K8s__Io__Api__Certificates__V1__ClusterTrustBundleSpec *message,
+                      ProtobufCBuffer *buffer)
+{
+  assert(message->base.descriptor == &k8s__io__api__certificates__v1__cluster_trust_bundle_spec__descriptor);
+  return protobuf_c_message_pack_to_buffer ((const ProtobufCMessage*)message, buffer);
+}
+K8s__Io__Api__Certificates__V1__ClusterTrustBundleSpec *
+       k8s__io__api__certificates__v1__cluster_trust_bundle_spec__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data)
+{
+  return (K8s__Io__Api__Certificates__V1__ClusterTrustBundleSpec *)
+     protobuf_c_message_unpack (&k8s__io__api__certificates__v1__cluster_trust_bundle_spec__descriptor,
+                                allocator, len, data);
+}
+void   k8s__io__api__certificates__v1__cluster_trust_bundle_spec__free_unpacked
+                     (K8s__Io__Api__Certificates__V1__ClusterTrustBundleSpec *message,
+                      ProtobufCAllocator *allocator)
+{
+  if(!message)
+    return;
+  assert(message->base.descriptor == &k8s__io__api__certificates__v1__cluster_trust_bundle_spec__descriptor);
+  protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
+}
 void   k8s__io__api__certificates__v1__extra_value__init
                      (K8s__Io__Api__Certificates__V1__ExtraValue         *message)
 {
@@ -281,6 +416,192 @@ void   k8s__io__api__certificates__v1__extra_value__free_unpacked
   if(!message)
     return;
   assert(message->base.descriptor == &k8s__io__api__certificates__v1__extra_value__descriptor);
+  protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
+}
+void   k8s__io__api__certificates__v1__pod_certificate_request__init
+                     (K8s__Io__Api__Certificates__V1__PodCertificateRequest         *message)
+{
+  static const K8s__Io__Api__Certificates__V1__PodCertificateRequest init_value = K8S__IO__API__CERTIFICATES__V1__POD_CERTIFICATE_REQUEST__INIT;
+  *message = init_value;
+}
+size_t k8s__io__api__certificates__v1__pod_certificate_request__get_packed_size
+                     (const K8s__Io__Api__Certificates__V1__PodCertificateRequest *message)
+{
+  assert(message->base.descriptor == &k8s__io__api__certificates__v1__pod_certificate_request__descriptor);
+  return protobuf_c_message_get_packed_size ((const ProtobufCMessage*)(message));
+}
+size_t k8s__io__api__certificates__v1__pod_certificate_request__pack
+                     (const K8s__Io__Api__Certificates__V1__PodCertificateRequest *message,
+                      uint8_t       *out)
+{
+  assert(message->base.descriptor == &k8s__io__api__certificates__v1__pod_certificate_request__descriptor);
+  return protobuf_c_message_pack ((const ProtobufCMessage*)message, out);
+}
+size_t k8s__io__api__certificates__v1__pod_certificate_request__pack_to_buffer
+                     (const K8s__Io__Api__Certificates__V1__PodCertificateRequest *message,
+                      ProtobufCBuffer *buffer)
+{
+  assert(message->base.descriptor == &k8s__io__api__certificates__v1__pod_certificate_request__descriptor);
+  return protobuf_c_message_pack_to_buffer ((const ProtobufCMessage*)message, buffer);
+}
+K8s__Io__Api__Certificates__V1__PodCertificateRequest *
+       k8s__io__api__certificates__v1__pod_certificate_request__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data)
+{
+  return (K8s__Io__Api__Certificates__V1__PodCertificateRequest *)
+     protobuf_c_message_unpack (&k8s__io__api__certificates__v1__pod_certificate_request__descriptor,
+                                allocator, len, data);
+}
+void   k8s__io__api__certificates__v1__pod_certificate_request__free_unpacked
+                     (K8s__Io__Api__Certificates__V1__PodCertificateRequest *message,
+                      ProtobufCAllocator *allocator)
+{
+  if(!message)
+    return;
+  assert(message->base.descriptor == &k8s__io__api__certificates__v1__pod_certificate_request__descriptor);
+  protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
+}
+void   k8s__io__api__certificates__v1__pod_certificate_request_list__init
+                     (K8s__Io__Api__Certificates__V1__PodCertificateRequestList         *message)
+{
+  static const K8s__Io__Api__Certificates__V1__PodCertificateRequestList init_value = K8S__IO__API__CERTIFICATES__V1__POD_CERTIFICATE_REQUEST_LIST__INIT;
+  *message = init_value;
+}
+size_t k8s__io__api__certificates__v1__pod_certificate_request_list__get_packed_size
+                     (const K8s__Io__Api__Certificates__V1__PodCertificateRequestList *message)
+{
+  assert(message->base.descriptor == &k8s__io__api__certificates__v1__pod_certificate_request_list__descriptor);
+  return protobuf_c_message_get_packed_size ((const ProtobufCMessage*)(message));
+}
+size_t k8s__io__api__certificates__v1__pod_certificate_request_list__pack
+                     (const K8s__Io__Api__Certificates__V1__PodCertificateRequestList *message,
+                      uint8_t       *out)
+{
+  assert(message->base.descriptor == &k8s__io__api__certificates__v1__pod_certificate_request_list__descriptor);
+  return protobuf_c_message_pack ((const ProtobufCMessage*)message, out);
+}
+size_t k8s__io__api__certificates__v1__pod_certificate_request_list__pack_to_buffer
+                     (const K8s__Io__Api__Certificates__V1__PodCertificateRequestList *message,
+                      ProtobufCBuffer *buffer)
+{
+  assert(message->base.descriptor == &k8s__io__api__certificates__v1__pod_certificate_request_list__descriptor);
+  return protobuf_c_message_pack_to_buffer ((const ProtobufCMessage*)message, buffer);
+}
+K8s__Io__Api__Certificates__V1__PodCertificateRequestList *
+       k8s__io__api__certificates__v1__pod_certificate_request_list__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data)
+{
+  return (K8s__Io__Api__Certificates__V1__PodCertificateRequestList *)
+     protobuf_c_message_unpack (&k8s__io__api__certificates__v1__pod_certificate_request_list__descriptor,
+                                allocator, len, data);
+}
+void   k8s__io__api__certificates__v1__pod_certificate_request_list__free_unpacked
+                     (K8s__Io__Api__Certificates__V1__PodCertificateRequestList *message,
+                      ProtobufCAllocator *allocator)
+{
+  if(!message)
+    return;
+  assert(message->base.descriptor == &k8s__io__api__certificates__v1__pod_certificate_request_list__descriptor);
+  protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
+}
+void   k8s__io__api__certificates__v1__pod_certificate_request_spec__unverified_user_annotations_entry__init
+                     (K8s__Io__Api__Certificates__V1__PodCertificateRequestSpec__UnverifiedUserAnnotationsEntry         *message)
+{
+  static const K8s__Io__Api__Certificates__V1__PodCertificateRequestSpec__UnverifiedUserAnnotationsEntry init_value = K8S__IO__API__CERTIFICATES__V1__POD_CERTIFICATE_REQUEST_SPEC__UNVERIFIED_USER_ANNOTATIONS_ENTRY__INIT;
+  *message = init_value;
+}
+void   k8s__io__api__certificates__v1__pod_certificate_request_spec__init
+                     (K8s__Io__Api__Certificates__V1__PodCertificateRequestSpec         *message)
+{
+  static const K8s__Io__Api__Certificates__V1__PodCertificateRequestSpec init_value = K8S__IO__API__CERTIFICATES__V1__POD_CERTIFICATE_REQUEST_SPEC__INIT;
+  *message = init_value;
+}
+size_t k8s__io__api__certificates__v1__pod_certificate_request_spec__get_packed_size
+                     (const K8s__Io__Api__Certificates__V1__PodCertificateRequestSpec *message)
+{
+  assert(message->base.descriptor == &k8s__io__api__certificates__v1__pod_certificate_request_spec__descriptor);
+  return protobuf_c_message_get_packed_size ((const ProtobufCMessage*)(message));
+}
+size_t k8s__io__api__certificates__v1__pod_certificate_request_spec__pack
+                     (const K8s__Io__Api__Certificates__V1__PodCertificateRequestSpec *message,
+                      uint8_t       *out)
+{
+  assert(message->base.descriptor == &k8s__io__api__certificates__v1__pod_certificate_request_spec__descriptor);
+  return protobuf_c_message_pack ((const ProtobufCMessage*)message, out);
+}
+size_t k8s__io__api__certificates__v1__pod_certificate_request_spec__pack_to_buffer
+                     (const K8s__Io__Api__Certificates__V1__PodCertificateRequestSpec *message,
+                      ProtobufCBuffer *buffer)
+{
+  assert(message->base.descriptor == &k8s__io__api__certificates__v1__pod_certificate_request_spec__descriptor);
+  return protobuf_c_message_pack_to_buffer ((const ProtobufCMessage*)message, buffer);
+}
+K8s__Io__Api__Certificates__V1__PodCertificateRequestSpec *
+       k8s__io__api__certificates__v1__pod_certificate_request_spec__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data)
+{
+  return (K8s__Io__Api__Certificates__V1__PodCertificateRequestSpec *)
+     protobuf_c_message_unpack (&k8s__io__api__certificates__v1__pod_certificate_request_spec__descriptor,
+                                allocator, len, data);
+}
+void   k8s__io__api__certificates__v1__pod_certificate_request_spec__free_unpacked
+                     (K8s__Io__Api__Certificates__V1__PodCertificateRequestSpec *message,
+                      ProtobufCAllocator *allocator)
+{
+  if(!message)
+    return;
+  assert(message->base.descriptor == &k8s__io__api__certificates__v1__pod_certificate_request_spec__descriptor);
+  protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
+}
+void   k8s__io__api__certificates__v1__pod_certificate_request_status__init
+                     (K8s__Io__Api__Certificates__V1__PodCertificateRequestStatus         *message)
+{
+  static const K8s__Io__Api__Certificates__V1__PodCertificateRequestStatus init_value = K8S__IO__API__CERTIFICATES__V1__POD_CERTIFICATE_REQUEST_STATUS__INIT;
+  *message = init_value;
+}
+size_t k8s__io__api__certificates__v1__pod_certificate_request_status__get_packed_size
+                     (const K8s__Io__Api__Certificates__V1__PodCertificateRequestStatus *message)
+{
+  assert(message->base.descriptor == &k8s__io__api__certificates__v1__pod_certificate_request_status__descriptor);
+  return protobuf_c_message_get_packed_size ((const ProtobufCMessage*)(message));
+}
+size_t k8s__io__api__certificates__v1__pod_certificate_request_status__pack
+                     (const K8s__Io__Api__Certificates__V1__PodCertificateRequestStatus *message,
+                      uint8_t       *out)
+{
+  assert(message->base.descriptor == &k8s__io__api__certificates__v1__pod_certificate_request_status__descriptor);
+  return protobuf_c_message_pack ((const ProtobufCMessage*)message, out);
+}
+size_t k8s__io__api__certificates__v1__pod_certificate_request_status__pack_to_buffer
+                     (const K8s__Io__Api__Certificates__V1__PodCertificateRequestStatus *message,
+                      ProtobufCBuffer *buffer)
+{
+  assert(message->base.descriptor == &k8s__io__api__certificates__v1__pod_certificate_request_status__descriptor);
+  return protobuf_c_message_pack_to_buffer ((const ProtobufCMessage*)message, buffer);
+}
+K8s__Io__Api__Certificates__V1__PodCertificateRequestStatus *
+       k8s__io__api__certificates__v1__pod_certificate_request_status__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data)
+{
+  return (K8s__Io__Api__Certificates__V1__PodCertificateRequestStatus *)
+     protobuf_c_message_unpack (&k8s__io__api__certificates__v1__pod_certificate_request_status__descriptor,
+                                allocator, len, data);
+}
+void   k8s__io__api__certificates__v1__pod_certificate_request_status__free_unpacked
+                     (K8s__Io__Api__Certificates__V1__PodCertificateRequestStatus *message,
+                      ProtobufCAllocator *allocator)
+{
+  if(!message)
+    return;
+  assert(message->base.descriptor == &k8s__io__api__certificates__v1__pod_certificate_request_status__descriptor);
   protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
 }
 static const ProtobufCFieldDescriptor k8s__io__api__certificates__v1__certificate_signing_request__field_descriptors[3] =
@@ -732,6 +1053,159 @@ const ProtobufCMessageDescriptor k8s__io__api__certificates__v1__certificate_sig
   (ProtobufCMessageInit) k8s__io__api__certificates__v1__certificate_signing_request_status__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
+static const ProtobufCFieldDescriptor k8s__io__api__certificates__v1__cluster_trust_bundle__field_descriptors[2] =
+{
+  {
+    "metadata",
+    1,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(K8s__Io__Api__Certificates__V1__ClusterTrustBundle, metadata),
+    &k8s__io__apimachinery__pkg__apis__meta__v1__object_meta__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "spec",
+    2,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(K8s__Io__Api__Certificates__V1__ClusterTrustBundle, spec),
+    &k8s__io__api__certificates__v1__cluster_trust_bundle_spec__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned k8s__io__api__certificates__v1__cluster_trust_bundle__field_indices_by_name[] = {
+  0,   /* field[0] = metadata */
+  1,   /* field[1] = spec */
+};
+static const ProtobufCIntRange k8s__io__api__certificates__v1__cluster_trust_bundle__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 2 }
+};
+const ProtobufCMessageDescriptor k8s__io__api__certificates__v1__cluster_trust_bundle__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "k8s.io.api.certificates.v1.ClusterTrustBundle",
+  "ClusterTrustBundle",
+  "K8s__Io__Api__Certificates__V1__ClusterTrustBundle",
+  "k8s.io.api.certificates.v1",
+  sizeof(K8s__Io__Api__Certificates__V1__ClusterTrustBundle),
+  2,
+  k8s__io__api__certificates__v1__cluster_trust_bundle__field_descriptors,
+  k8s__io__api__certificates__v1__cluster_trust_bundle__field_indices_by_name,
+  1,  k8s__io__api__certificates__v1__cluster_trust_bundle__number_ranges,
+  (ProtobufCMessageInit) k8s__io__api__certificates__v1__cluster_trust_bundle__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor k8s__io__api__certificates__v1__cluster_trust_bundle_list__field_descriptors[2] =
+{
+  {
+    "metadata",
+    1,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(K8s__Io__Api__Certificates__V1__ClusterTrustBundleList, metadata),
+    &k8s__io__apimachinery__pkg__apis__meta__v1__list_meta__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "items",
+    2,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(K8s__Io__Api__Certificates__V1__ClusterTrustBundleList, n_items),
+    offsetof(K8s__Io__Api__Certificates__V1__ClusterTrustBundleList, items),
+    &k8s__io__api__certificates__v1__cluster_trust_bundle__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned k8s__io__api__certificates__v1__cluster_trust_bundle_list__field_indices_by_name[] = {
+  1,   /* field[1] = items */
+  0,   /* field[0] = metadata */
+};
+static const ProtobufCIntRange k8s__io__api__certificates__v1__cluster_trust_bundle_list__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 2 }
+};
+const ProtobufCMessageDescriptor k8s__io__api__certificates__v1__cluster_trust_bundle_list__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "k8s.io.api.certificates.v1.ClusterTrustBundleList",
+  "ClusterTrustBundleList",
+  "K8s__Io__Api__Certificates__V1__ClusterTrustBundleList",
+  "k8s.io.api.certificates.v1",
+  sizeof(K8s__Io__Api__Certificates__V1__ClusterTrustBundleList),
+  2,
+  k8s__io__api__certificates__v1__cluster_trust_bundle_list__field_descriptors,
+  k8s__io__api__certificates__v1__cluster_trust_bundle_list__field_indices_by_name,
+  1,  k8s__io__api__certificates__v1__cluster_trust_bundle_list__number_ranges,
+  (ProtobufCMessageInit) k8s__io__api__certificates__v1__cluster_trust_bundle_list__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor k8s__io__api__certificates__v1__cluster_trust_bundle_spec__field_descriptors[2] =
+{
+  {
+    "signerName",
+    1,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_STRING,
+    0,   /* quantifier_offset */
+    offsetof(K8s__Io__Api__Certificates__V1__ClusterTrustBundleSpec, signername),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "trustBundle",
+    2,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_STRING,
+    0,   /* quantifier_offset */
+    offsetof(K8s__Io__Api__Certificates__V1__ClusterTrustBundleSpec, trustbundle),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned k8s__io__api__certificates__v1__cluster_trust_bundle_spec__field_indices_by_name[] = {
+  0,   /* field[0] = signerName */
+  1,   /* field[1] = trustBundle */
+};
+static const ProtobufCIntRange k8s__io__api__certificates__v1__cluster_trust_bundle_spec__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 2 }
+};
+const ProtobufCMessageDescriptor k8s__io__api__certificates__v1__cluster_trust_bundle_spec__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "k8s.io.api.certificates.v1.ClusterTrustBundleSpec",
+  "ClusterTrustBundleSpec",
+  "K8s__Io__Api__Certificates__V1__ClusterTrustBundleSpec",
+  "k8s.io.api.certificates.v1",
+  sizeof(K8s__Io__Api__Certificates__V1__ClusterTrustBundleSpec),
+  2,
+  k8s__io__api__certificates__v1__cluster_trust_bundle_spec__field_descriptors,
+  k8s__io__api__certificates__v1__cluster_trust_bundle_spec__field_indices_by_name,
+  1,  k8s__io__api__certificates__v1__cluster_trust_bundle_spec__number_ranges,
+  (ProtobufCMessageInit) k8s__io__api__certificates__v1__cluster_trust_bundle_spec__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
 static const ProtobufCFieldDescriptor k8s__io__api__certificates__v1__extra_value__field_descriptors[1] =
 {
   {
@@ -768,5 +1242,418 @@ const ProtobufCMessageDescriptor k8s__io__api__certificates__v1__extra_value__de
   k8s__io__api__certificates__v1__extra_value__field_indices_by_name,
   1,  k8s__io__api__certificates__v1__extra_value__number_ranges,
   (ProtobufCMessageInit) k8s__io__api__certificates__v1__extra_value__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor k8s__io__api__certificates__v1__pod_certificate_request__field_descriptors[3] =
+{
+  {
+    "metadata",
+    1,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(K8s__Io__Api__Certificates__V1__PodCertificateRequest, metadata),
+    &k8s__io__apimachinery__pkg__apis__meta__v1__object_meta__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "spec",
+    2,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(K8s__Io__Api__Certificates__V1__PodCertificateRequest, spec),
+    &k8s__io__api__certificates__v1__pod_certificate_request_spec__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "status",
+    3,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(K8s__Io__Api__Certificates__V1__PodCertificateRequest, status),
+    &k8s__io__api__certificates__v1__pod_certificate_request_status__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned k8s__io__api__certificates__v1__pod_certificate_request__field_indices_by_name[] = {
+  0,   /* field[0] = metadata */
+  1,   /* field[1] = spec */
+  2,   /* field[2] = status */
+};
+static const ProtobufCIntRange k8s__io__api__certificates__v1__pod_certificate_request__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 3 }
+};
+const ProtobufCMessageDescriptor k8s__io__api__certificates__v1__pod_certificate_request__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "k8s.io.api.certificates.v1.PodCertificateRequest",
+  "PodCertificateRequest",
+  "K8s__Io__Api__Certificates__V1__PodCertificateRequest",
+  "k8s.io.api.certificates.v1",
+  sizeof(K8s__Io__Api__Certificates__V1__PodCertificateRequest),
+  3,
+  k8s__io__api__certificates__v1__pod_certificate_request__field_descriptors,
+  k8s__io__api__certificates__v1__pod_certificate_request__field_indices_by_name,
+  1,  k8s__io__api__certificates__v1__pod_certificate_request__number_ranges,
+  (ProtobufCMessageInit) k8s__io__api__certificates__v1__pod_certificate_request__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor k8s__io__api__certificates__v1__pod_certificate_request_list__field_descriptors[2] =
+{
+  {
+    "metadata",
+    1,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(K8s__Io__Api__Certificates__V1__PodCertificateRequestList, metadata),
+    &k8s__io__apimachinery__pkg__apis__meta__v1__list_meta__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "items",
+    2,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(K8s__Io__Api__Certificates__V1__PodCertificateRequestList, n_items),
+    offsetof(K8s__Io__Api__Certificates__V1__PodCertificateRequestList, items),
+    &k8s__io__api__certificates__v1__pod_certificate_request__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned k8s__io__api__certificates__v1__pod_certificate_request_list__field_indices_by_name[] = {
+  1,   /* field[1] = items */
+  0,   /* field[0] = metadata */
+};
+static const ProtobufCIntRange k8s__io__api__certificates__v1__pod_certificate_request_list__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 2 }
+};
+const ProtobufCMessageDescriptor k8s__io__api__certificates__v1__pod_certificate_request_list__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "k8s.io.api.certificates.v1.PodCertificateRequestList",
+  "PodCertificateRequestList",
+  "K8s__Io__Api__Certificates__V1__PodCertificateRequestList",
+  "k8s.io.api.certificates.v1",
+  sizeof(K8s__Io__Api__Certificates__V1__PodCertificateRequestList),
+  2,
+  k8s__io__api__certificates__v1__pod_certificate_request_list__field_descriptors,
+  k8s__io__api__certificates__v1__pod_certificate_request_list__field_indices_by_name,
+  1,  k8s__io__api__certificates__v1__pod_certificate_request_list__number_ranges,
+  (ProtobufCMessageInit) k8s__io__api__certificates__v1__pod_certificate_request_list__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor k8s__io__api__certificates__v1__pod_certificate_request_spec__unverified_user_annotations_entry__field_descriptors[2] =
+{
+  {
+    "key",
+    1,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_STRING,
+    0,   /* quantifier_offset */
+    offsetof(K8s__Io__Api__Certificates__V1__PodCertificateRequestSpec__UnverifiedUserAnnotationsEntry, key),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "value",
+    2,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_STRING,
+    0,   /* quantifier_offset */
+    offsetof(K8s__Io__Api__Certificates__V1__PodCertificateRequestSpec__UnverifiedUserAnnotationsEntry, value),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned k8s__io__api__certificates__v1__pod_certificate_request_spec__unverified_user_annotations_entry__field_indices_by_name[] = {
+  0,   /* field[0] = key */
+  1,   /* field[1] = value */
+};
+static const ProtobufCIntRange k8s__io__api__certificates__v1__pod_certificate_request_spec__unverified_user_annotations_entry__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 2 }
+};
+const ProtobufCMessageDescriptor k8s__io__api__certificates__v1__pod_certificate_request_spec__unverified_user_annotations_entry__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "k8s.io.api.certificates.v1.PodCertificateRequestSpec.UnverifiedUserAnnotationsEntry",
+  "UnverifiedUserAnnotationsEntry",
+  "K8s__Io__Api__Certificates__V1__PodCertificateRequestSpec__UnverifiedUserAnnotationsEntry",
+  "k8s.io.api.certificates.v1",
+  sizeof(K8s__Io__Api__Certificates__V1__PodCertificateRequestSpec__UnverifiedUserAnnotationsEntry),
+  2,
+  k8s__io__api__certificates__v1__pod_certificate_request_spec__unverified_user_annotations_entry__field_descriptors,
+  k8s__io__api__certificates__v1__pod_certificate_request_spec__unverified_user_annotations_entry__field_indices_by_name,
+  1,  k8s__io__api__certificates__v1__pod_certificate_request_spec__unverified_user_annotations_entry__number_ranges,
+  (ProtobufCMessageInit) k8s__io__api__certificates__v1__pod_certificate_request_spec__unverified_user_annotations_entry__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor k8s__io__api__certificates__v1__pod_certificate_request_spec__field_descriptors[10] =
+{
+  {
+    "signerName",
+    1,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_STRING,
+    0,   /* quantifier_offset */
+    offsetof(K8s__Io__Api__Certificates__V1__PodCertificateRequestSpec, signername),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "podName",
+    2,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_STRING,
+    0,   /* quantifier_offset */
+    offsetof(K8s__Io__Api__Certificates__V1__PodCertificateRequestSpec, podname),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "podUID",
+    3,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_STRING,
+    0,   /* quantifier_offset */
+    offsetof(K8s__Io__Api__Certificates__V1__PodCertificateRequestSpec, poduid),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "serviceAccountName",
+    4,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_STRING,
+    0,   /* quantifier_offset */
+    offsetof(K8s__Io__Api__Certificates__V1__PodCertificateRequestSpec, serviceaccountname),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "serviceAccountUID",
+    5,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_STRING,
+    0,   /* quantifier_offset */
+    offsetof(K8s__Io__Api__Certificates__V1__PodCertificateRequestSpec, serviceaccountuid),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "nodeName",
+    6,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_STRING,
+    0,   /* quantifier_offset */
+    offsetof(K8s__Io__Api__Certificates__V1__PodCertificateRequestSpec, nodename),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "nodeUID",
+    7,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_STRING,
+    0,   /* quantifier_offset */
+    offsetof(K8s__Io__Api__Certificates__V1__PodCertificateRequestSpec, nodeuid),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "maxExpirationSeconds",
+    8,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_INT32,
+    offsetof(K8s__Io__Api__Certificates__V1__PodCertificateRequestSpec, has_maxexpirationseconds),
+    offsetof(K8s__Io__Api__Certificates__V1__PodCertificateRequestSpec, maxexpirationseconds),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "unverifiedUserAnnotations",
+    11,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(K8s__Io__Api__Certificates__V1__PodCertificateRequestSpec, n_unverifieduserannotations),
+    offsetof(K8s__Io__Api__Certificates__V1__PodCertificateRequestSpec, unverifieduserannotations),
+    &k8s__io__api__certificates__v1__pod_certificate_request_spec__unverified_user_annotations_entry__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "stubPKCS10Request",
+    12,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_BYTES,
+    offsetof(K8s__Io__Api__Certificates__V1__PodCertificateRequestSpec, has_stubpkcs10request),
+    offsetof(K8s__Io__Api__Certificates__V1__PodCertificateRequestSpec, stubpkcs10request),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned k8s__io__api__certificates__v1__pod_certificate_request_spec__field_indices_by_name[] = {
+  7,   /* field[7] = maxExpirationSeconds */
+  5,   /* field[5] = nodeName */
+  6,   /* field[6] = nodeUID */
+  1,   /* field[1] = podName */
+  2,   /* field[2] = podUID */
+  3,   /* field[3] = serviceAccountName */
+  4,   /* field[4] = serviceAccountUID */
+  0,   /* field[0] = signerName */
+  9,   /* field[9] = stubPKCS10Request */
+  8,   /* field[8] = unverifiedUserAnnotations */
+};
+static const ProtobufCIntRange k8s__io__api__certificates__v1__pod_certificate_request_spec__number_ranges[2 + 1] =
+{
+  { 1, 0 },
+  { 11, 8 },
+  { 0, 10 }
+};
+const ProtobufCMessageDescriptor k8s__io__api__certificates__v1__pod_certificate_request_spec__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "k8s.io.api.certificates.v1.PodCertificateRequestSpec",
+  "PodCertificateRequestSpec",
+  "K8s__Io__Api__Certificates__V1__PodCertificateRequestSpec",
+  "k8s.io.api.certificates.v1",
+  sizeof(K8s__Io__Api__Certificates__V1__PodCertificateRequestSpec),
+  10,
+  k8s__io__api__certificates__v1__pod_certificate_request_spec__field_descriptors,
+  k8s__io__api__certificates__v1__pod_certificate_request_spec__field_indices_by_name,
+  2,  k8s__io__api__certificates__v1__pod_certificate_request_spec__number_ranges,
+  (ProtobufCMessageInit) k8s__io__api__certificates__v1__pod_certificate_request_spec__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor k8s__io__api__certificates__v1__pod_certificate_request_status__field_descriptors[5] =
+{
+  {
+    "conditions",
+    1,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(K8s__Io__Api__Certificates__V1__PodCertificateRequestStatus, n_conditions),
+    offsetof(K8s__Io__Api__Certificates__V1__PodCertificateRequestStatus, conditions),
+    &k8s__io__apimachinery__pkg__apis__meta__v1__condition__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "certificateChain",
+    2,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_STRING,
+    0,   /* quantifier_offset */
+    offsetof(K8s__Io__Api__Certificates__V1__PodCertificateRequestStatus, certificatechain),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "notBefore",
+    4,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(K8s__Io__Api__Certificates__V1__PodCertificateRequestStatus, notbefore),
+    &k8s__io__apimachinery__pkg__apis__meta__v1__time__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "beginRefreshAt",
+    5,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(K8s__Io__Api__Certificates__V1__PodCertificateRequestStatus, beginrefreshat),
+    &k8s__io__apimachinery__pkg__apis__meta__v1__time__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "notAfter",
+    6,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(K8s__Io__Api__Certificates__V1__PodCertificateRequestStatus, notafter),
+    &k8s__io__apimachinery__pkg__apis__meta__v1__time__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned k8s__io__api__certificates__v1__pod_certificate_request_status__field_indices_by_name[] = {
+  3,   /* field[3] = beginRefreshAt */
+  1,   /* field[1] = certificateChain */
+  0,   /* field[0] = conditions */
+  4,   /* field[4] = notAfter */
+  2,   /* field[2] = notBefore */
+};
+static const ProtobufCIntRange k8s__io__api__certificates__v1__pod_certificate_request_status__number_ranges[2 + 1] =
+{
+  { 1, 0 },
+  { 4, 2 },
+  { 0, 5 }
+};
+const ProtobufCMessageDescriptor k8s__io__api__certificates__v1__pod_certificate_request_status__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "k8s.io.api.certificates.v1.PodCertificateRequestStatus",
+  "PodCertificateRequestStatus",
+  "K8s__Io__Api__Certificates__V1__PodCertificateRequestStatus",
+  "k8s.io.api.certificates.v1",
+  sizeof(K8s__Io__Api__Certificates__V1__PodCertificateRequestStatus),
+  5,
+  k8s__io__api__certificates__v1__pod_certificate_request_status__field_descriptors,
+  k8s__io__api__certificates__v1__pod_certificate_request_status__field_indices_by_name,
+  2,  k8s__io__api__certificates__v1__pod_certificate_request_status__number_ranges,
+  (ProtobufCMessageInit) k8s__io__api__certificates__v1__pod_certificate_request_status__init,
   NULL,NULL,NULL    /* reserved[123] */
 };

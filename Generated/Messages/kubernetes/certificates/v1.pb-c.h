@@ -23,7 +23,15 @@ typedef struct K8s__Io__Api__Certificates__V1__CertificateSigningRequestList K8s
 typedef struct K8s__Io__Api__Certificates__V1__CertificateSigningRequestSpec K8s__Io__Api__Certificates__V1__CertificateSigningRequestSpec;
 typedef struct K8s__Io__Api__Certificates__V1__CertificateSigningRequestSpec__ExtraEntry K8s__Io__Api__Certificates__V1__CertificateSigningRequestSpec__ExtraEntry;
 typedef struct K8s__Io__Api__Certificates__V1__CertificateSigningRequestStatus K8s__Io__Api__Certificates__V1__CertificateSigningRequestStatus;
+typedef struct K8s__Io__Api__Certificates__V1__ClusterTrustBundle K8s__Io__Api__Certificates__V1__ClusterTrustBundle;
+typedef struct K8s__Io__Api__Certificates__V1__ClusterTrustBundleList K8s__Io__Api__Certificates__V1__ClusterTrustBundleList;
+typedef struct K8s__Io__Api__Certificates__V1__ClusterTrustBundleSpec K8s__Io__Api__Certificates__V1__ClusterTrustBundleSpec;
 typedef struct K8s__Io__Api__Certificates__V1__ExtraValue K8s__Io__Api__Certificates__V1__ExtraValue;
+typedef struct K8s__Io__Api__Certificates__V1__PodCertificateRequest K8s__Io__Api__Certificates__V1__PodCertificateRequest;
+typedef struct K8s__Io__Api__Certificates__V1__PodCertificateRequestList K8s__Io__Api__Certificates__V1__PodCertificateRequestList;
+typedef struct K8s__Io__Api__Certificates__V1__PodCertificateRequestSpec K8s__Io__Api__Certificates__V1__PodCertificateRequestSpec;
+typedef struct K8s__Io__Api__Certificates__V1__PodCertificateRequestSpec__UnverifiedUserAnnotationsEntry K8s__Io__Api__Certificates__V1__PodCertificateRequestSpec__UnverifiedUserAnnotationsEntry;
+typedef struct K8s__Io__Api__Certificates__V1__PodCertificateRequestStatus K8s__Io__Api__Certificates__V1__PodCertificateRequestStatus;
 
 
 /* --- enums --- */
@@ -195,6 +203,68 @@ struct  K8s__Io__Api__Certificates__V1__CertificateSigningRequestStatus
 
 
 /*
+ * A set of X.509 trust anchors that every service account may read, and that pods mount by a projected volume.
+ */
+struct  K8s__Io__Api__Certificates__V1__ClusterTrustBundle
+{
+  ProtobufCMessage base;
+  /*
+   * The object's name, namespace, labels, annotations and what the server keeps about it.
+   */
+  K8s__Io__Apimachinery__Pkg__Apis__Meta__V1__ObjectMeta *metadata;
+  /*
+   * The trust anchors, and their signer.
+   */
+  K8s__Io__Api__Certificates__V1__ClusterTrustBundleSpec *spec;
+};
+#define K8S__IO__API__CERTIFICATES__V1__CLUSTER_TRUST_BUNDLE__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&k8s__io__api__certificates__v1__cluster_trust_bundle__descriptor) \
+    , NULL, NULL }
+
+
+/*
+ * A list of ClusterTrustBundle objects.
+ */
+struct  K8s__Io__Api__Certificates__V1__ClusterTrustBundleList
+{
+  ProtobufCMessage base;
+  /*
+   * The version of the list, and where a further page of it begins.
+   */
+  K8s__Io__Apimachinery__Pkg__Apis__Meta__V1__ListMeta *metadata;
+  /*
+   * The objects of the list.
+   */
+  size_t n_items;
+  K8s__Io__Api__Certificates__V1__ClusterTrustBundle **items;
+};
+#define K8S__IO__API__CERTIFICATES__V1__CLUSTER_TRUST_BUNDLE_LIST__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&k8s__io__api__certificates__v1__cluster_trust_bundle_list__descriptor) \
+    , NULL, 0,NULL }
+
+
+/*
+ * The trust anchors of a bundle, and their signer.
+ */
+struct  K8s__Io__Api__Certificates__V1__ClusterTrustBundleSpec
+{
+  ProtobufCMessage base;
+  /*
+   * The signer, if any. Writing the bundle then takes the verb attest on it, and the bundle's name begins with the
+   * signer's, colons in place of slashes. It cannot be changed.
+   */
+  char *signername;
+  /*
+   * Certificates of authorities in PEM, each once and without headers.
+   */
+  char *trustbundle;
+};
+#define K8S__IO__API__CERTIFICATES__V1__CLUSTER_TRUST_BUNDLE_SPEC__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&k8s__io__api__certificates__v1__cluster_trust_bundle_spec__descriptor) \
+    , NULL, NULL }
+
+
+/*
  * Further values about a user under one key.
  */
 struct  K8s__Io__Api__Certificates__V1__ExtraValue
@@ -209,6 +279,150 @@ struct  K8s__Io__Api__Certificates__V1__ExtraValue
 #define K8S__IO__API__CERTIFICATES__V1__EXTRA_VALUE__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&k8s__io__api__certificates__v1__extra_value__descriptor) \
     , 0,NULL }
+
+
+/*
+ * A kubelet's request for a certificate for one of its pods, which has a podCertificate source in a projected volume.
+ */
+struct  K8s__Io__Api__Certificates__V1__PodCertificateRequest
+{
+  ProtobufCMessage base;
+  /*
+   * The object's name, namespace, labels, annotations and what the server keeps about it.
+   */
+  K8s__Io__Apimachinery__Pkg__Apis__Meta__V1__ObjectMeta *metadata;
+  /*
+   * The pod, its key and the signer. It cannot be changed.
+   */
+  K8s__Io__Api__Certificates__V1__PodCertificateRequestSpec *spec;
+  /*
+   * The signer's answer.
+   */
+  K8s__Io__Api__Certificates__V1__PodCertificateRequestStatus *status;
+};
+#define K8S__IO__API__CERTIFICATES__V1__POD_CERTIFICATE_REQUEST__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&k8s__io__api__certificates__v1__pod_certificate_request__descriptor) \
+    , NULL, NULL, NULL }
+
+
+/*
+ * A list of PodCertificateRequest objects.
+ */
+struct  K8s__Io__Api__Certificates__V1__PodCertificateRequestList
+{
+  ProtobufCMessage base;
+  /*
+   * The version of the list, and where a further page of it begins.
+   */
+  K8s__Io__Apimachinery__Pkg__Apis__Meta__V1__ListMeta *metadata;
+  /*
+   * The objects of the list.
+   */
+  size_t n_items;
+  K8s__Io__Api__Certificates__V1__PodCertificateRequest **items;
+};
+#define K8S__IO__API__CERTIFICATES__V1__POD_CERTIFICATE_REQUEST_LIST__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&k8s__io__api__certificates__v1__pod_certificate_request_list__descriptor) \
+    , NULL, 0,NULL }
+
+
+struct  K8s__Io__Api__Certificates__V1__PodCertificateRequestSpec__UnverifiedUserAnnotationsEntry
+{
+  ProtobufCMessage base;
+  char *key;
+  char *value;
+};
+#define K8S__IO__API__CERTIFICATES__V1__POD_CERTIFICATE_REQUEST_SPEC__UNVERIFIED_USER_ANNOTATIONS_ENTRY__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&k8s__io__api__certificates__v1__pod_certificate_request_spec__unverified_user_annotations_entry__descriptor) \
+    , NULL, NULL }
+
+
+/*
+ * The pod for which a certificate is wanted, its key, and the signer.
+ */
+struct  K8s__Io__Api__Certificates__V1__PodCertificateRequestSpec
+{
+  ProtobufCMessage base;
+  /*
+   * The signer that shall answer, such as example.com/signer.
+   */
+  char *signername;
+  /*
+   * The name of the pod, which is in the request's namespace.
+   */
+  char *podname;
+  /*
+   * The UID of the pod.
+   */
+  char *poduid;
+  /*
+   * The name of the pod's service account.
+   */
+  char *serviceaccountname;
+  /*
+   * The UID of the pod's service account.
+   */
+  char *serviceaccountuid;
+  /*
+   * The name of the pod's node.
+   */
+  char *nodename;
+  /*
+   * The UID of the pod's node.
+   */
+  char *nodeuid;
+  /*
+   * The longest validity that the certificate may have, from one hour to 91 days. It is one day when not set.
+   */
+  protobuf_c_boolean has_maxexpirationseconds;
+  int32_t maxexpirationseconds;
+  /*
+   * A PKCS #10 request in DER, signed with the pod's key. Only its public key counts.
+   */
+  protobuf_c_boolean has_stubpkcs10request;
+  ProtobufCBinaryData stubpkcs10request;
+  /*
+   * The userAnnotations of the volume's source. Their author is the pod's, and nobody has checked them.
+   */
+  size_t n_unverifieduserannotations;
+  K8s__Io__Api__Certificates__V1__PodCertificateRequestSpec__UnverifiedUserAnnotationsEntry **unverifieduserannotations;
+};
+#define K8S__IO__API__CERTIFICATES__V1__POD_CERTIFICATE_REQUEST_SPEC__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&k8s__io__api__certificates__v1__pod_certificate_request_spec__descriptor) \
+    , NULL, NULL, NULL, NULL, NULL, NULL, NULL, 0, 0, 0, {0,NULL}, 0,NULL }
+
+
+/*
+ * A signer's answer. It cannot be changed once it is given.
+ */
+struct  K8s__Io__Api__Certificates__V1__PodCertificateRequestStatus
+{
+  ProtobufCMessage base;
+  /*
+   * One of Issued, Denied and Failed, once the signer has answered.
+   */
+  size_t n_conditions;
+  K8s__Io__Apimachinery__Pkg__Apis__Meta__V1__Condition **conditions;
+  /*
+   * The pod's certificate and those above it, as PEM blocks.
+   */
+  char *certificatechain;
+  /*
+   * When the certificate becomes valid.
+   */
+  K8s__Io__Apimachinery__Pkg__Apis__Meta__V1__Time *notbefore;
+  /*
+   * When the kubelet shall begin to ask for the next certificate.
+   */
+  K8s__Io__Apimachinery__Pkg__Apis__Meta__V1__Time *beginrefreshat;
+  /*
+   * When the certificate expires.
+   */
+  K8s__Io__Apimachinery__Pkg__Apis__Meta__V1__Time *notafter;
+};
+#define K8S__IO__API__CERTIFICATES__V1__POD_CERTIFICATE_REQUEST_STATUS__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&k8s__io__api__certificates__v1__pod_certificate_request_status__descriptor) \
+    , 0,NULL, NULL, NULL, NULL, NULL }
 
 
 /* K8s__Io__Api__Certificates__V1__CertificateSigningRequest methods */
@@ -309,6 +523,63 @@ K8s__Io__Api__Certificates__V1__CertificateSigningRequestStatus *
 void   k8s__io__api__certificates__v1__certificate_signing_request_status__free_unpacked
                      (K8s__Io__Api__Certificates__V1__CertificateSigningRequestStatus *message,
                       ProtobufCAllocator *allocator);
+/* K8s__Io__Api__Certificates__V1__ClusterTrustBundle methods */
+void   k8s__io__api__certificates__v1__cluster_trust_bundle__init
+                     (K8s__Io__Api__Certificates__V1__ClusterTrustBundle         *message);
+size_t k8s__io__api__certificates__v1__cluster_trust_bundle__get_packed_size
+                     (const K8s__Io__Api__Certificates__V1__ClusterTrustBundle   *message);
+size_t k8s__io__api__certificates__v1__cluster_trust_bundle__pack
+                     (const K8s__Io__Api__Certificates__V1__ClusterTrustBundle   *message,
+                      uint8_t             *out);
+size_t k8s__io__api__certificates__v1__cluster_trust_bundle__pack_to_buffer
+                     (const K8s__Io__Api__Certificates__V1__ClusterTrustBundle   *message,
+                      ProtobufCBuffer     *buffer);
+K8s__Io__Api__Certificates__V1__ClusterTrustBundle *
+       k8s__io__api__certificates__v1__cluster_trust_bundle__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data);
+void   k8s__io__api__certificates__v1__cluster_trust_bundle__free_unpacked
+                     (K8s__Io__Api__Certificates__V1__ClusterTrustBundle *message,
+                      ProtobufCAllocator *allocator);
+/* K8s__Io__Api__Certificates__V1__ClusterTrustBundleList methods */
+void   k8s__io__api__certificates__v1__cluster_trust_bundle_list__init
+                     (K8s__Io__Api__Certificates__V1__ClusterTrustBundleList         *message);
+size_t k8s__io__api__certificates__v1__cluster_trust_bundle_list__get_packed_size
+                     (const K8s__Io__Api__Certificates__V1__ClusterTrustBundleList   *message);
+size_t k8s__io__api__certificates__v1__cluster_trust_bundle_list__pack
+                     (const K8s__Io__Api__Certificates__V1__ClusterTrustBundleList   *message,
+                      uint8_t             *out);
+size_t k8s__io__api__certificates__v1__cluster_trust_bundle_list__pack_to_buffer
+                     (const K8s__Io__Api__Certificates__V1__ClusterTrustBundleList   *message,
+                      ProtobufCBuffer     *buffer);
+K8s__Io__Api__Certificates__V1__ClusterTrustBundleList *
+       k8s__io__api__certificates__v1__cluster_trust_bundle_list__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data);
+void   k8s__io__api__certificates__v1__cluster_trust_bundle_list__free_unpacked
+                     (K8s__Io__Api__Certificates__V1__ClusterTrustBundleList *message,
+                      ProtobufCAllocator *allocator);
+/* K8s__Io__Api__Certificates__V1__ClusterTrustBundleSpec methods */
+void   k8s__io__api__certificates__v1__cluster_trust_bundle_spec__init
+                     (K8s__Io__Api__Certificates__V1__ClusterTrustBundleSpec         *message);
+size_t k8s__io__api__certificates__v1__cluster_trust_bundle_spec__get_packed_size
+                     (const K8s__Io__Api__Certificates__V1__ClusterTrustBundleSpec   *message);
+size_t k8s__io__api__certificates__v1__cluster_trust_bundle_spec__pack
+                     (const K8s__Io__Api__Certificates__V1__ClusterTrustBundleSpec   *message,
+                      uint8_t             *out);
+size_t k8s__io__api__certificates__v1__cluster_trust_bundle_spec__pack_to_buffer
+                     (const K8s__Io__Api__Certificates__V1__ClusterTrustBundleSpec   *message,
+                      ProtobufCBuffer     *buffer);
+K8s__Io__Api__Certificates__V1__ClusterTrustBundleSpec *
+       k8s__io__api__certificates__v1__cluster_trust_bundle_spec__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data);
+void   k8s__io__api__certificates__v1__cluster_trust_bundle_spec__free_unpacked
+                     (K8s__Io__Api__Certificates__V1__ClusterTrustBundleSpec *message,
+                      ProtobufCAllocator *allocator);
 /* K8s__Io__Api__Certificates__V1__ExtraValue methods */
 void   k8s__io__api__certificates__v1__extra_value__init
                      (K8s__Io__Api__Certificates__V1__ExtraValue         *message);
@@ -327,6 +598,85 @@ K8s__Io__Api__Certificates__V1__ExtraValue *
                       const uint8_t       *data);
 void   k8s__io__api__certificates__v1__extra_value__free_unpacked
                      (K8s__Io__Api__Certificates__V1__ExtraValue *message,
+                      ProtobufCAllocator *allocator);
+/* K8s__Io__Api__Certificates__V1__PodCertificateRequest methods */
+void   k8s__io__api__certificates__v1__pod_certificate_request__init
+                     (K8s__Io__Api__Certificates__V1__PodCertificateRequest         *message);
+size_t k8s__io__api__certificates__v1__pod_certificate_request__get_packed_size
+                     (const K8s__Io__Api__Certificates__V1__PodCertificateRequest   *message);
+size_t k8s__io__api__certificates__v1__pod_certificate_request__pack
+                     (const K8s__Io__Api__Certificates__V1__PodCertificateRequest   *message,
+                      uint8_t             *out);
+size_t k8s__io__api__certificates__v1__pod_certificate_request__pack_to_buffer
+                     (const K8s__Io__Api__Certificates__V1__PodCertificateRequest   *message,
+                      ProtobufCBuffer     *buffer);
+K8s__Io__Api__Certificates__V1__PodCertificateRequest *
+       k8s__io__api__certificates__v1__pod_certificate_request__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data);
+void   k8s__io__api__certificates__v1__pod_certificate_request__free_unpacked
+                     (K8s__Io__Api__Certificates__V1__PodCertificateRequest *message,
+                      ProtobufCAllocator *allocator);
+/* K8s__Io__Api__Certificates__V1__PodCertificateRequestList methods */
+void   k8s__io__api__certificates__v1__pod_certificate_request_list__init
+                     (K8s__Io__Api__Certificates__V1__PodCertificateRequestList         *message);
+size_t k8s__io__api__certificates__v1__pod_certificate_request_list__get_packed_size
+                     (const K8s__Io__Api__Certificates__V1__PodCertificateRequestList   *message);
+size_t k8s__io__api__certificates__v1__pod_certificate_request_list__pack
+                     (const K8s__Io__Api__Certificates__V1__PodCertificateRequestList   *message,
+                      uint8_t             *out);
+size_t k8s__io__api__certificates__v1__pod_certificate_request_list__pack_to_buffer
+                     (const K8s__Io__Api__Certificates__V1__PodCertificateRequestList   *message,
+                      ProtobufCBuffer     *buffer);
+K8s__Io__Api__Certificates__V1__PodCertificateRequestList *
+       k8s__io__api__certificates__v1__pod_certificate_request_list__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data);
+void   k8s__io__api__certificates__v1__pod_certificate_request_list__free_unpacked
+                     (K8s__Io__Api__Certificates__V1__PodCertificateRequestList *message,
+                      ProtobufCAllocator *allocator);
+/* K8s__Io__Api__Certificates__V1__PodCertificateRequestSpec__UnverifiedUserAnnotationsEntry methods */
+void   k8s__io__api__certificates__v1__pod_certificate_request_spec__unverified_user_annotations_entry__init
+                     (K8s__Io__Api__Certificates__V1__PodCertificateRequestSpec__UnverifiedUserAnnotationsEntry         *message);
+/* K8s__Io__Api__Certificates__V1__PodCertificateRequestSpec methods */
+void   k8s__io__api__certificates__v1__pod_certificate_request_spec__init
+                     (K8s__Io__Api__Certificates__V1__PodCertificateRequestSpec         *message);
+size_t k8s__io__api__certificates__v1__pod_certificate_request_spec__get_packed_size
+                     (const K8s__Io__Api__Certificates__V1__PodCertificateRequestSpec   *message);
+size_t k8s__io__api__certificates__v1__pod_certificate_request_spec__pack
+                     (const K8s__Io__Api__Certificates__V1__PodCertificateRequestSpec   *message,
+                      uint8_t             *out);
+size_t k8s__io__api__certificates__v1__pod_certificate_request_spec__pack_to_buffer
+                     (const K8s__Io__Api__Certificates__V1__PodCertificateRequestSpec   *message,
+                      ProtobufCBuffer     *buffer);
+K8s__Io__Api__Certificates__V1__PodCertificateRequestSpec *
+       k8s__io__api__certificates__v1__pod_certificate_request_spec__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data);
+void   k8s__io__api__certificates__v1__pod_certificate_request_spec__free_unpacked
+                     (K8s__Io__Api__Certificates__V1__PodCertificateRequestSpec *message,
+                      ProtobufCAllocator *allocator);
+/* K8s__Io__Api__Certificates__V1__PodCertificateRequestStatus methods */
+void   k8s__io__api__certificates__v1__pod_certificate_request_status__init
+                     (K8s__Io__Api__Certificates__V1__PodCertificateRequestStatus         *message);
+size_t k8s__io__api__certificates__v1__pod_certificate_request_status__get_packed_size
+                     (const K8s__Io__Api__Certificates__V1__PodCertificateRequestStatus   *message);
+size_t k8s__io__api__certificates__v1__pod_certificate_request_status__pack
+                     (const K8s__Io__Api__Certificates__V1__PodCertificateRequestStatus   *message,
+                      uint8_t             *out);
+size_t k8s__io__api__certificates__v1__pod_certificate_request_status__pack_to_buffer
+                     (const K8s__Io__Api__Certificates__V1__PodCertificateRequestStatus   *message,
+                      ProtobufCBuffer     *buffer);
+K8s__Io__Api__Certificates__V1__PodCertificateRequestStatus *
+       k8s__io__api__certificates__v1__pod_certificate_request_status__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data);
+void   k8s__io__api__certificates__v1__pod_certificate_request_status__free_unpacked
+                     (K8s__Io__Api__Certificates__V1__PodCertificateRequestStatus *message,
                       ProtobufCAllocator *allocator);
 /* --- per-message closures --- */
 
@@ -348,8 +698,32 @@ typedef void (*K8s__Io__Api__Certificates__V1__CertificateSigningRequestSpec_Clo
 typedef void (*K8s__Io__Api__Certificates__V1__CertificateSigningRequestStatus_Closure)
                  (const K8s__Io__Api__Certificates__V1__CertificateSigningRequestStatus *message,
                   void *closure_data);
+typedef void (*K8s__Io__Api__Certificates__V1__ClusterTrustBundle_Closure)
+                 (const K8s__Io__Api__Certificates__V1__ClusterTrustBundle *message,
+                  void *closure_data);
+typedef void (*K8s__Io__Api__Certificates__V1__ClusterTrustBundleList_Closure)
+                 (const K8s__Io__Api__Certificates__V1__ClusterTrustBundleList *message,
+                  void *closure_data);
+typedef void (*K8s__Io__Api__Certificates__V1__ClusterTrustBundleSpec_Closure)
+                 (const K8s__Io__Api__Certificates__V1__ClusterTrustBundleSpec *message,
+                  void *closure_data);
 typedef void (*K8s__Io__Api__Certificates__V1__ExtraValue_Closure)
                  (const K8s__Io__Api__Certificates__V1__ExtraValue *message,
+                  void *closure_data);
+typedef void (*K8s__Io__Api__Certificates__V1__PodCertificateRequest_Closure)
+                 (const K8s__Io__Api__Certificates__V1__PodCertificateRequest *message,
+                  void *closure_data);
+typedef void (*K8s__Io__Api__Certificates__V1__PodCertificateRequestList_Closure)
+                 (const K8s__Io__Api__Certificates__V1__PodCertificateRequestList *message,
+                  void *closure_data);
+typedef void (*K8s__Io__Api__Certificates__V1__PodCertificateRequestSpec__UnverifiedUserAnnotationsEntry_Closure)
+                 (const K8s__Io__Api__Certificates__V1__PodCertificateRequestSpec__UnverifiedUserAnnotationsEntry *message,
+                  void *closure_data);
+typedef void (*K8s__Io__Api__Certificates__V1__PodCertificateRequestSpec_Closure)
+                 (const K8s__Io__Api__Certificates__V1__PodCertificateRequestSpec *message,
+                  void *closure_data);
+typedef void (*K8s__Io__Api__Certificates__V1__PodCertificateRequestStatus_Closure)
+                 (const K8s__Io__Api__Certificates__V1__PodCertificateRequestStatus *message,
                   void *closure_data);
 
 /* --- services --- */
@@ -363,7 +737,15 @@ extern const ProtobufCMessageDescriptor k8s__io__api__certificates__v1__certific
 extern const ProtobufCMessageDescriptor k8s__io__api__certificates__v1__certificate_signing_request_spec__descriptor;
 extern const ProtobufCMessageDescriptor k8s__io__api__certificates__v1__certificate_signing_request_spec__extra_entry__descriptor;
 extern const ProtobufCMessageDescriptor k8s__io__api__certificates__v1__certificate_signing_request_status__descriptor;
+extern const ProtobufCMessageDescriptor k8s__io__api__certificates__v1__cluster_trust_bundle__descriptor;
+extern const ProtobufCMessageDescriptor k8s__io__api__certificates__v1__cluster_trust_bundle_list__descriptor;
+extern const ProtobufCMessageDescriptor k8s__io__api__certificates__v1__cluster_trust_bundle_spec__descriptor;
 extern const ProtobufCMessageDescriptor k8s__io__api__certificates__v1__extra_value__descriptor;
+extern const ProtobufCMessageDescriptor k8s__io__api__certificates__v1__pod_certificate_request__descriptor;
+extern const ProtobufCMessageDescriptor k8s__io__api__certificates__v1__pod_certificate_request_list__descriptor;
+extern const ProtobufCMessageDescriptor k8s__io__api__certificates__v1__pod_certificate_request_spec__descriptor;
+extern const ProtobufCMessageDescriptor k8s__io__api__certificates__v1__pod_certificate_request_spec__unverified_user_annotations_entry__descriptor;
+extern const ProtobufCMessageDescriptor k8s__io__api__certificates__v1__pod_certificate_request_status__descriptor;
 
 PROTOBUF_C__END_DECLS
 

@@ -2782,6 +2782,51 @@ void   k8s__io__api__core__v1__event_source__free_unpacked
   assert(message->base.descriptor == &k8s__io__api__core__v1__event_source__descriptor);
   protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
 }
+void   k8s__io__api__core__v1__eviction_responder__init
+                     (K8s__Io__Api__Core__V1__EvictionResponder         *message)
+{
+  static const K8s__Io__Api__Core__V1__EvictionResponder init_value = K8S__IO__API__CORE__V1__EVICTION_RESPONDER__INIT;
+  *message = init_value;
+}
+size_t k8s__io__api__core__v1__eviction_responder__get_packed_size
+                     (const K8s__Io__Api__Core__V1__EvictionResponder *message)
+{
+  assert(message->base.descriptor == &k8s__io__api__core__v1__eviction_responder__descriptor);
+  return protobuf_c_message_get_packed_size ((const ProtobufCMessage*)(message));
+}
+size_t k8s__io__api__core__v1__eviction_responder__pack
+                     (const K8s__Io__Api__Core__V1__EvictionResponder *message,
+                      uint8_t       *out)
+{
+  assert(message->base.descriptor == &k8s__io__api__core__v1__eviction_responder__descriptor);
+  return protobuf_c_message_pack ((const ProtobufCMessage*)message, out);
+}
+size_t k8s__io__api__core__v1__eviction_responder__pack_to_buffer
+                     (const K8s__Io__Api__Core__V1__EvictionResponder *message,
+                      ProtobufCBuffer *buffer)
+{
+  assert(message->base.descriptor == &k8s__io__api__core__v1__eviction_responder__descriptor);
+  return protobuf_c_message_pack_to_buffer ((const ProtobufCMessage*)message, buffer);
+}
+K8s__Io__Api__Core__V1__EvictionResponder *
+       k8s__io__api__core__v1__eviction_responder__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data)
+{
+  return (K8s__Io__Api__Core__V1__EvictionResponder *)
+     protobuf_c_message_unpack (&k8s__io__api__core__v1__eviction_responder__descriptor,
+                                allocator, len, data);
+}
+void   k8s__io__api__core__v1__eviction_responder__free_unpacked
+                     (K8s__Io__Api__Core__V1__EvictionResponder *message,
+                      ProtobufCAllocator *allocator)
+{
+  if(!message)
+    return;
+  assert(message->base.descriptor == &k8s__io__api__core__v1__eviction_responder__descriptor);
+  protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
+}
 void   k8s__io__api__core__v1__exec_action__init
                      (K8s__Io__Api__Core__V1__ExecAction         *message)
 {
@@ -4759,11 +4804,95 @@ void   k8s__io__api__core__v1__node_affinity__free_unpacked
   assert(message->base.descriptor == &k8s__io__api__core__v1__node_affinity__descriptor);
   protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
 }
-void   k8s__io__api__core__v1__node_allocatable_resource_claim_status__resources_entry__init
-                     (K8s__Io__Api__Core__V1__NodeAllocatableResourceClaimStatus__ResourcesEntry         *message)
+void   k8s__io__api__core__v1__node_allocatable_mapped_resources__init
+                     (K8s__Io__Api__Core__V1__NodeAllocatableMappedResources         *message)
 {
-  static const K8s__Io__Api__Core__V1__NodeAllocatableResourceClaimStatus__ResourcesEntry init_value = K8S__IO__API__CORE__V1__NODE_ALLOCATABLE_RESOURCE_CLAIM_STATUS__RESOURCES_ENTRY__INIT;
+  static const K8s__Io__Api__Core__V1__NodeAllocatableMappedResources init_value = K8S__IO__API__CORE__V1__NODE_ALLOCATABLE_MAPPED_RESOURCES__INIT;
   *message = init_value;
+}
+size_t k8s__io__api__core__v1__node_allocatable_mapped_resources__get_packed_size
+                     (const K8s__Io__Api__Core__V1__NodeAllocatableMappedResources *message)
+{
+  assert(message->base.descriptor == &k8s__io__api__core__v1__node_allocatable_mapped_resources__descriptor);
+  return protobuf_c_message_get_packed_size ((const ProtobufCMessage*)(message));
+}
+size_t k8s__io__api__core__v1__node_allocatable_mapped_resources__pack
+                     (const K8s__Io__Api__Core__V1__NodeAllocatableMappedResources *message,
+                      uint8_t       *out)
+{
+  assert(message->base.descriptor == &k8s__io__api__core__v1__node_allocatable_mapped_resources__descriptor);
+  return protobuf_c_message_pack ((const ProtobufCMessage*)message, out);
+}
+size_t k8s__io__api__core__v1__node_allocatable_mapped_resources__pack_to_buffer
+                     (const K8s__Io__Api__Core__V1__NodeAllocatableMappedResources *message,
+                      ProtobufCBuffer *buffer)
+{
+  assert(message->base.descriptor == &k8s__io__api__core__v1__node_allocatable_mapped_resources__descriptor);
+  return protobuf_c_message_pack_to_buffer ((const ProtobufCMessage*)message, buffer);
+}
+K8s__Io__Api__Core__V1__NodeAllocatableMappedResources *
+       k8s__io__api__core__v1__node_allocatable_mapped_resources__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data)
+{
+  return (K8s__Io__Api__Core__V1__NodeAllocatableMappedResources *)
+     protobuf_c_message_unpack (&k8s__io__api__core__v1__node_allocatable_mapped_resources__descriptor,
+                                allocator, len, data);
+}
+void   k8s__io__api__core__v1__node_allocatable_mapped_resources__free_unpacked
+                     (K8s__Io__Api__Core__V1__NodeAllocatableMappedResources *message,
+                      ProtobufCAllocator *allocator)
+{
+  if(!message)
+    return;
+  assert(message->base.descriptor == &k8s__io__api__core__v1__node_allocatable_mapped_resources__descriptor);
+  protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
+}
+void   k8s__io__api__core__v1__node_allocatable_overhead_resources__init
+                     (K8s__Io__Api__Core__V1__NodeAllocatableOverheadResources         *message)
+{
+  static const K8s__Io__Api__Core__V1__NodeAllocatableOverheadResources init_value = K8S__IO__API__CORE__V1__NODE_ALLOCATABLE_OVERHEAD_RESOURCES__INIT;
+  *message = init_value;
+}
+size_t k8s__io__api__core__v1__node_allocatable_overhead_resources__get_packed_size
+                     (const K8s__Io__Api__Core__V1__NodeAllocatableOverheadResources *message)
+{
+  assert(message->base.descriptor == &k8s__io__api__core__v1__node_allocatable_overhead_resources__descriptor);
+  return protobuf_c_message_get_packed_size ((const ProtobufCMessage*)(message));
+}
+size_t k8s__io__api__core__v1__node_allocatable_overhead_resources__pack
+                     (const K8s__Io__Api__Core__V1__NodeAllocatableOverheadResources *message,
+                      uint8_t       *out)
+{
+  assert(message->base.descriptor == &k8s__io__api__core__v1__node_allocatable_overhead_resources__descriptor);
+  return protobuf_c_message_pack ((const ProtobufCMessage*)message, out);
+}
+size_t k8s__io__api__core__v1__node_allocatable_overhead_resources__pack_to_buffer
+                     (const K8s__Io__Api__Core__V1__NodeAllocatableOverheadResources *message,
+                      ProtobufCBuffer *buffer)
+{
+  assert(message->base.descriptor == &k8s__io__api__core__v1__node_allocatable_overhead_resources__descriptor);
+  return protobuf_c_message_pack_to_buffer ((const ProtobufCMessage*)message, buffer);
+}
+K8s__Io__Api__Core__V1__NodeAllocatableOverheadResources *
+       k8s__io__api__core__v1__node_allocatable_overhead_resources__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data)
+{
+  return (K8s__Io__Api__Core__V1__NodeAllocatableOverheadResources *)
+     protobuf_c_message_unpack (&k8s__io__api__core__v1__node_allocatable_overhead_resources__descriptor,
+                                allocator, len, data);
+}
+void   k8s__io__api__core__v1__node_allocatable_overhead_resources__free_unpacked
+                     (K8s__Io__Api__Core__V1__NodeAllocatableOverheadResources *message,
+                      ProtobufCAllocator *allocator)
+{
+  if(!message)
+    return;
+  assert(message->base.descriptor == &k8s__io__api__core__v1__node_allocatable_overhead_resources__descriptor);
+  protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
 }
 void   k8s__io__api__core__v1__node_allocatable_resource_claim_status__init
                      (K8s__Io__Api__Core__V1__NodeAllocatableResourceClaimStatus         *message)
@@ -5078,6 +5207,51 @@ void   k8s__io__api__core__v1__node_list__free_unpacked
   if(!message)
     return;
   assert(message->base.descriptor == &k8s__io__api__core__v1__node_list__descriptor);
+  protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
+}
+void   k8s__io__api__core__v1__node_pod_preemption_policy__init
+                     (K8s__Io__Api__Core__V1__NodePodPreemptionPolicy         *message)
+{
+  static const K8s__Io__Api__Core__V1__NodePodPreemptionPolicy init_value = K8S__IO__API__CORE__V1__NODE_POD_PREEMPTION_POLICY__INIT;
+  *message = init_value;
+}
+size_t k8s__io__api__core__v1__node_pod_preemption_policy__get_packed_size
+                     (const K8s__Io__Api__Core__V1__NodePodPreemptionPolicy *message)
+{
+  assert(message->base.descriptor == &k8s__io__api__core__v1__node_pod_preemption_policy__descriptor);
+  return protobuf_c_message_get_packed_size ((const ProtobufCMessage*)(message));
+}
+size_t k8s__io__api__core__v1__node_pod_preemption_policy__pack
+                     (const K8s__Io__Api__Core__V1__NodePodPreemptionPolicy *message,
+                      uint8_t       *out)
+{
+  assert(message->base.descriptor == &k8s__io__api__core__v1__node_pod_preemption_policy__descriptor);
+  return protobuf_c_message_pack ((const ProtobufCMessage*)message, out);
+}
+size_t k8s__io__api__core__v1__node_pod_preemption_policy__pack_to_buffer
+                     (const K8s__Io__Api__Core__V1__NodePodPreemptionPolicy *message,
+                      ProtobufCBuffer *buffer)
+{
+  assert(message->base.descriptor == &k8s__io__api__core__v1__node_pod_preemption_policy__descriptor);
+  return protobuf_c_message_pack_to_buffer ((const ProtobufCMessage*)message, buffer);
+}
+K8s__Io__Api__Core__V1__NodePodPreemptionPolicy *
+       k8s__io__api__core__v1__node_pod_preemption_policy__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data)
+{
+  return (K8s__Io__Api__Core__V1__NodePodPreemptionPolicy *)
+     protobuf_c_message_unpack (&k8s__io__api__core__v1__node_pod_preemption_policy__descriptor,
+                                allocator, len, data);
+}
+void   k8s__io__api__core__v1__node_pod_preemption_policy__free_unpacked
+                     (K8s__Io__Api__Core__V1__NodePodPreemptionPolicy *message,
+                      ProtobufCAllocator *allocator)
+{
+  if(!message)
+    return;
+  assert(message->base.descriptor == &k8s__io__api__core__v1__node_pod_preemption_policy__descriptor);
   protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
 }
 void   k8s__io__api__core__v1__node_proxy_options__init
@@ -7435,51 +7609,6 @@ void   k8s__io__api__core__v1__pod_status__free_unpacked
   assert(message->base.descriptor == &k8s__io__api__core__v1__pod_status__descriptor);
   protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
 }
-void   k8s__io__api__core__v1__pod_status_result__init
-                     (K8s__Io__Api__Core__V1__PodStatusResult         *message)
-{
-  static const K8s__Io__Api__Core__V1__PodStatusResult init_value = K8S__IO__API__CORE__V1__POD_STATUS_RESULT__INIT;
-  *message = init_value;
-}
-size_t k8s__io__api__core__v1__pod_status_result__get_packed_size
-                     (const K8s__Io__Api__Core__V1__PodStatusResult *message)
-{
-  assert(message->base.descriptor == &k8s__io__api__core__v1__pod_status_result__descriptor);
-  return protobuf_c_message_get_packed_size ((const ProtobufCMessage*)(message));
-}
-size_t k8s__io__api__core__v1__pod_status_result__pack
-                     (const K8s__Io__Api__Core__V1__PodStatusResult *message,
-                      uint8_t       *out)
-{
-  assert(message->base.descriptor == &k8s__io__api__core__v1__pod_status_result__descriptor);
-  return protobuf_c_message_pack ((const ProtobufCMessage*)message, out);
-}
-size_t k8s__io__api__core__v1__pod_status_result__pack_to_buffer
-                     (const K8s__Io__Api__Core__V1__PodStatusResult *message,
-                      ProtobufCBuffer *buffer)
-{
-  assert(message->base.descriptor == &k8s__io__api__core__v1__pod_status_result__descriptor);
-  return protobuf_c_message_pack_to_buffer ((const ProtobufCMessage*)message, buffer);
-}
-K8s__Io__Api__Core__V1__PodStatusResult *
-       k8s__io__api__core__v1__pod_status_result__unpack
-                     (ProtobufCAllocator  *allocator,
-                      size_t               len,
-                      const uint8_t       *data)
-{
-  return (K8s__Io__Api__Core__V1__PodStatusResult *)
-     protobuf_c_message_unpack (&k8s__io__api__core__v1__pod_status_result__descriptor,
-                                allocator, len, data);
-}
-void   k8s__io__api__core__v1__pod_status_result__free_unpacked
-                     (K8s__Io__Api__Core__V1__PodStatusResult *message,
-                      ProtobufCAllocator *allocator)
-{
-  if(!message)
-    return;
-  assert(message->base.descriptor == &k8s__io__api__core__v1__pod_status_result__descriptor);
-  protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
-}
 void   k8s__io__api__core__v1__pod_template__init
                      (K8s__Io__Api__Core__V1__PodTemplate         *message)
 {
@@ -7613,6 +7742,51 @@ void   k8s__io__api__core__v1__pod_template_spec__free_unpacked
   if(!message)
     return;
   assert(message->base.descriptor == &k8s__io__api__core__v1__pod_template_spec__descriptor);
+  protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
+}
+void   k8s__io__api__core__v1__pod_volume_health__init
+                     (K8s__Io__Api__Core__V1__PodVolumeHealth         *message)
+{
+  static const K8s__Io__Api__Core__V1__PodVolumeHealth init_value = K8S__IO__API__CORE__V1__POD_VOLUME_HEALTH__INIT;
+  *message = init_value;
+}
+size_t k8s__io__api__core__v1__pod_volume_health__get_packed_size
+                     (const K8s__Io__Api__Core__V1__PodVolumeHealth *message)
+{
+  assert(message->base.descriptor == &k8s__io__api__core__v1__pod_volume_health__descriptor);
+  return protobuf_c_message_get_packed_size ((const ProtobufCMessage*)(message));
+}
+size_t k8s__io__api__core__v1__pod_volume_health__pack
+                     (const K8s__Io__Api__Core__V1__PodVolumeHealth *message,
+                      uint8_t       *out)
+{
+  assert(message->base.descriptor == &k8s__io__api__core__v1__pod_volume_health__descriptor);
+  return protobuf_c_message_pack ((const ProtobufCMessage*)message, out);
+}
+size_t k8s__io__api__core__v1__pod_volume_health__pack_to_buffer
+                     (const K8s__Io__Api__Core__V1__PodVolumeHealth *message,
+                      ProtobufCBuffer *buffer)
+{
+  assert(message->base.descriptor == &k8s__io__api__core__v1__pod_volume_health__descriptor);
+  return protobuf_c_message_pack_to_buffer ((const ProtobufCMessage*)message, buffer);
+}
+K8s__Io__Api__Core__V1__PodVolumeHealth *
+       k8s__io__api__core__v1__pod_volume_health__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data)
+{
+  return (K8s__Io__Api__Core__V1__PodVolumeHealth *)
+     protobuf_c_message_unpack (&k8s__io__api__core__v1__pod_volume_health__descriptor,
+                                allocator, len, data);
+}
+void   k8s__io__api__core__v1__pod_volume_health__free_unpacked
+                     (K8s__Io__Api__Core__V1__PodVolumeHealth *message,
+                      ProtobufCAllocator *allocator)
+{
+  if(!message)
+    return;
+  assert(message->base.descriptor == &k8s__io__api__core__v1__pod_volume_health__descriptor);
   protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
 }
 void   k8s__io__api__core__v1__port_status__init
@@ -10594,6 +10768,96 @@ void   k8s__io__api__core__v1__volume_device__free_unpacked
   assert(message->base.descriptor == &k8s__io__api__core__v1__volume_device__descriptor);
   protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
 }
+void   k8s__io__api__core__v1__volume_health_condition__init
+                     (K8s__Io__Api__Core__V1__VolumeHealthCondition         *message)
+{
+  static const K8s__Io__Api__Core__V1__VolumeHealthCondition init_value = K8S__IO__API__CORE__V1__VOLUME_HEALTH_CONDITION__INIT;
+  *message = init_value;
+}
+size_t k8s__io__api__core__v1__volume_health_condition__get_packed_size
+                     (const K8s__Io__Api__Core__V1__VolumeHealthCondition *message)
+{
+  assert(message->base.descriptor == &k8s__io__api__core__v1__volume_health_condition__descriptor);
+  return protobuf_c_message_get_packed_size ((const ProtobufCMessage*)(message));
+}
+size_t k8s__io__api__core__v1__volume_health_condition__pack
+                     (const K8s__Io__Api__Core__V1__VolumeHealthCondition *message,
+                      uint8_t       *out)
+{
+  assert(message->base.descriptor == &k8s__io__api__core__v1__volume_health_condition__descriptor);
+  return protobuf_c_message_pack ((const ProtobufCMessage*)message, out);
+}
+size_t k8s__io__api__core__v1__volume_health_condition__pack_to_buffer
+                     (const K8s__Io__Api__Core__V1__VolumeHealthCondition *message,
+                      ProtobufCBuffer *buffer)
+{
+  assert(message->base.descriptor == &k8s__io__api__core__v1__volume_health_condition__descriptor);
+  return protobuf_c_message_pack_to_buffer ((const ProtobufCMessage*)message, buffer);
+}
+K8s__Io__Api__Core__V1__VolumeHealthCondition *
+       k8s__io__api__core__v1__volume_health_condition__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data)
+{
+  return (K8s__Io__Api__Core__V1__VolumeHealthCondition *)
+     protobuf_c_message_unpack (&k8s__io__api__core__v1__volume_health_condition__descriptor,
+                                allocator, len, data);
+}
+void   k8s__io__api__core__v1__volume_health_condition__free_unpacked
+                     (K8s__Io__Api__Core__V1__VolumeHealthCondition *message,
+                      ProtobufCAllocator *allocator)
+{
+  if(!message)
+    return;
+  assert(message->base.descriptor == &k8s__io__api__core__v1__volume_health_condition__descriptor);
+  protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
+}
+void   k8s__io__api__core__v1__volume_health_status__init
+                     (K8s__Io__Api__Core__V1__VolumeHealthStatus         *message)
+{
+  static const K8s__Io__Api__Core__V1__VolumeHealthStatus init_value = K8S__IO__API__CORE__V1__VOLUME_HEALTH_STATUS__INIT;
+  *message = init_value;
+}
+size_t k8s__io__api__core__v1__volume_health_status__get_packed_size
+                     (const K8s__Io__Api__Core__V1__VolumeHealthStatus *message)
+{
+  assert(message->base.descriptor == &k8s__io__api__core__v1__volume_health_status__descriptor);
+  return protobuf_c_message_get_packed_size ((const ProtobufCMessage*)(message));
+}
+size_t k8s__io__api__core__v1__volume_health_status__pack
+                     (const K8s__Io__Api__Core__V1__VolumeHealthStatus *message,
+                      uint8_t       *out)
+{
+  assert(message->base.descriptor == &k8s__io__api__core__v1__volume_health_status__descriptor);
+  return protobuf_c_message_pack ((const ProtobufCMessage*)message, out);
+}
+size_t k8s__io__api__core__v1__volume_health_status__pack_to_buffer
+                     (const K8s__Io__Api__Core__V1__VolumeHealthStatus *message,
+                      ProtobufCBuffer *buffer)
+{
+  assert(message->base.descriptor == &k8s__io__api__core__v1__volume_health_status__descriptor);
+  return protobuf_c_message_pack_to_buffer ((const ProtobufCMessage*)message, buffer);
+}
+K8s__Io__Api__Core__V1__VolumeHealthStatus *
+       k8s__io__api__core__v1__volume_health_status__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data)
+{
+  return (K8s__Io__Api__Core__V1__VolumeHealthStatus *)
+     protobuf_c_message_unpack (&k8s__io__api__core__v1__volume_health_status__descriptor,
+                                allocator, len, data);
+}
+void   k8s__io__api__core__v1__volume_health_status__free_unpacked
+                     (K8s__Io__Api__Core__V1__VolumeHealthStatus *message,
+                      ProtobufCAllocator *allocator)
+{
+  if(!message)
+    return;
+  assert(message->base.descriptor == &k8s__io__api__core__v1__volume_health_status__descriptor);
+  protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
+}
 void   k8s__io__api__core__v1__volume_mount__init
                      (K8s__Io__Api__Core__V1__VolumeMount         *message)
 {
@@ -12428,7 +12692,7 @@ const ProtobufCMessageDescriptor k8s__io__api__core__v1__client_ipconfig__descri
   (ProtobufCMessageInit) k8s__io__api__core__v1__client_ipconfig__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor k8s__io__api__core__v1__cluster_trust_bundle_projection__field_descriptors[5] =
+static const ProtobufCFieldDescriptor k8s__io__api__core__v1__cluster_trust_bundle_projection__field_descriptors[6] =
 {
   {
     "name",
@@ -12490,6 +12754,18 @@ static const ProtobufCFieldDescriptor k8s__io__api__core__v1__cluster_trust_bund
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "user",
+    6,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_INT64,
+    offsetof(K8s__Io__Api__Core__V1__ClusterTrustBundleProjection, has_user),
+    offsetof(K8s__Io__Api__Core__V1__ClusterTrustBundleProjection, user),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned k8s__io__api__core__v1__cluster_trust_bundle_projection__field_indices_by_name[] = {
   2,   /* field[2] = labelSelector */
@@ -12497,11 +12773,12 @@ static const unsigned k8s__io__api__core__v1__cluster_trust_bundle_projection__f
   4,   /* field[4] = optional */
   3,   /* field[3] = path */
   1,   /* field[1] = signerName */
+  5,   /* field[5] = user */
 };
 static const ProtobufCIntRange k8s__io__api__core__v1__cluster_trust_bundle_projection__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 5 }
+  { 0, 6 }
 };
 const ProtobufCMessageDescriptor k8s__io__api__core__v1__cluster_trust_bundle_projection__descriptor =
 {
@@ -12511,7 +12788,7 @@ const ProtobufCMessageDescriptor k8s__io__api__core__v1__cluster_trust_bundle_pr
   "K8s__Io__Api__Core__V1__ClusterTrustBundleProjection",
   "k8s.io.api.core.v1",
   sizeof(K8s__Io__Api__Core__V1__ClusterTrustBundleProjection),
-  5,
+  6,
   k8s__io__api__core__v1__cluster_trust_bundle_projection__field_descriptors,
   k8s__io__api__core__v1__cluster_trust_bundle_projection__field_indices_by_name,
   1,  k8s__io__api__core__v1__cluster_trust_bundle_projection__number_ranges,
@@ -13197,7 +13474,7 @@ const ProtobufCMessageDescriptor k8s__io__api__core__v1__config_map_projection__
   (ProtobufCMessageInit) k8s__io__api__core__v1__config_map_projection__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor k8s__io__api__core__v1__config_map_volume_source__field_descriptors[4] =
+static const ProtobufCFieldDescriptor k8s__io__api__core__v1__config_map_volume_source__field_descriptors[5] =
 {
   {
     "localObjectReference",
@@ -13247,9 +13524,22 @@ static const ProtobufCFieldDescriptor k8s__io__api__core__v1__config_map_volume_
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "defaultUser",
+    5,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_INT64,
+    offsetof(K8s__Io__Api__Core__V1__ConfigMapVolumeSource, has_defaultuser),
+    offsetof(K8s__Io__Api__Core__V1__ConfigMapVolumeSource, defaultuser),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned k8s__io__api__core__v1__config_map_volume_source__field_indices_by_name[] = {
   2,   /* field[2] = defaultMode */
+  4,   /* field[4] = defaultUser */
   1,   /* field[1] = items */
   0,   /* field[0] = localObjectReference */
   3,   /* field[3] = optional */
@@ -13257,7 +13547,7 @@ static const unsigned k8s__io__api__core__v1__config_map_volume_source__field_in
 static const ProtobufCIntRange k8s__io__api__core__v1__config_map_volume_source__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 4 }
+  { 0, 5 }
 };
 const ProtobufCMessageDescriptor k8s__io__api__core__v1__config_map_volume_source__descriptor =
 {
@@ -13267,7 +13557,7 @@ const ProtobufCMessageDescriptor k8s__io__api__core__v1__config_map_volume_sourc
   "K8s__Io__Api__Core__V1__ConfigMapVolumeSource",
   "k8s.io.api.core.v1",
   sizeof(K8s__Io__Api__Core__V1__ConfigMapVolumeSource),
-  4,
+  5,
   k8s__io__api__core__v1__config_map_volume_source__field_descriptors,
   k8s__io__api__core__v1__config_map_volume_source__field_indices_by_name,
   1,  k8s__io__api__core__v1__config_map_volume_source__number_ranges,
@@ -14636,7 +14926,7 @@ const ProtobufCMessageDescriptor k8s__io__api__core__v1__downward_apiprojection_
   (ProtobufCMessageInit) k8s__io__api__core__v1__downward_apiprojection__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor k8s__io__api__core__v1__downward_apivolume_file__field_descriptors[4] =
+static const ProtobufCFieldDescriptor k8s__io__api__core__v1__downward_apivolume_file__field_descriptors[5] =
 {
   {
     "path",
@@ -14686,17 +14976,30 @@ static const ProtobufCFieldDescriptor k8s__io__api__core__v1__downward_apivolume
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "user",
+    5,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_INT64,
+    offsetof(K8s__Io__Api__Core__V1__DownwardAPIVolumeFile, has_user),
+    offsetof(K8s__Io__Api__Core__V1__DownwardAPIVolumeFile, user),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned k8s__io__api__core__v1__downward_apivolume_file__field_indices_by_name[] = {
   1,   /* field[1] = fieldRef */
   3,   /* field[3] = mode */
   0,   /* field[0] = path */
   2,   /* field[2] = resourceFieldRef */
+  4,   /* field[4] = user */
 };
 static const ProtobufCIntRange k8s__io__api__core__v1__downward_apivolume_file__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 4 }
+  { 0, 5 }
 };
 const ProtobufCMessageDescriptor k8s__io__api__core__v1__downward_apivolume_file__descriptor =
 {
@@ -14706,14 +15009,14 @@ const ProtobufCMessageDescriptor k8s__io__api__core__v1__downward_apivolume_file
   "K8s__Io__Api__Core__V1__DownwardAPIVolumeFile",
   "k8s.io.api.core.v1",
   sizeof(K8s__Io__Api__Core__V1__DownwardAPIVolumeFile),
-  4,
+  5,
   k8s__io__api__core__v1__downward_apivolume_file__field_descriptors,
   k8s__io__api__core__v1__downward_apivolume_file__field_indices_by_name,
   1,  k8s__io__api__core__v1__downward_apivolume_file__number_ranges,
   (ProtobufCMessageInit) k8s__io__api__core__v1__downward_apivolume_file__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor k8s__io__api__core__v1__downward_apivolume_source__field_descriptors[2] =
+static const ProtobufCFieldDescriptor k8s__io__api__core__v1__downward_apivolume_source__field_descriptors[3] =
 {
   {
     "items",
@@ -14739,15 +15042,28 @@ static const ProtobufCFieldDescriptor k8s__io__api__core__v1__downward_apivolume
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "defaultUser",
+    3,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_INT64,
+    offsetof(K8s__Io__Api__Core__V1__DownwardAPIVolumeSource, has_defaultuser),
+    offsetof(K8s__Io__Api__Core__V1__DownwardAPIVolumeSource, defaultuser),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned k8s__io__api__core__v1__downward_apivolume_source__field_indices_by_name[] = {
   1,   /* field[1] = defaultMode */
+  2,   /* field[2] = defaultUser */
   0,   /* field[0] = items */
 };
 static const ProtobufCIntRange k8s__io__api__core__v1__downward_apivolume_source__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 2 }
+  { 0, 3 }
 };
 const ProtobufCMessageDescriptor k8s__io__api__core__v1__downward_apivolume_source__descriptor =
 {
@@ -14757,14 +15073,14 @@ const ProtobufCMessageDescriptor k8s__io__api__core__v1__downward_apivolume_sour
   "K8s__Io__Api__Core__V1__DownwardAPIVolumeSource",
   "k8s.io.api.core.v1",
   sizeof(K8s__Io__Api__Core__V1__DownwardAPIVolumeSource),
-  2,
+  3,
   k8s__io__api__core__v1__downward_apivolume_source__field_descriptors,
   k8s__io__api__core__v1__downward_apivolume_source__field_indices_by_name,
   1,  k8s__io__api__core__v1__downward_apivolume_source__number_ranges,
   (ProtobufCMessageInit) k8s__io__api__core__v1__downward_apivolume_source__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor k8s__io__api__core__v1__empty_dir_volume_source__field_descriptors[2] =
+static const ProtobufCFieldDescriptor k8s__io__api__core__v1__empty_dir_volume_source__field_descriptors[3] =
 {
   {
     "medium",
@@ -14790,15 +15106,28 @@ static const ProtobufCFieldDescriptor k8s__io__api__core__v1__empty_dir_volume_s
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "mode",
+    3,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_INT32,
+    offsetof(K8s__Io__Api__Core__V1__EmptyDirVolumeSource, has_mode),
+    offsetof(K8s__Io__Api__Core__V1__EmptyDirVolumeSource, mode),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned k8s__io__api__core__v1__empty_dir_volume_source__field_indices_by_name[] = {
   0,   /* field[0] = medium */
+  2,   /* field[2] = mode */
   1,   /* field[1] = sizeLimit */
 };
 static const ProtobufCIntRange k8s__io__api__core__v1__empty_dir_volume_source__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 2 }
+  { 0, 3 }
 };
 const ProtobufCMessageDescriptor k8s__io__api__core__v1__empty_dir_volume_source__descriptor =
 {
@@ -14808,7 +15137,7 @@ const ProtobufCMessageDescriptor k8s__io__api__core__v1__empty_dir_volume_source
   "K8s__Io__Api__Core__V1__EmptyDirVolumeSource",
   "k8s.io.api.core.v1",
   sizeof(K8s__Io__Api__Core__V1__EmptyDirVolumeSource),
-  2,
+  3,
   k8s__io__api__core__v1__empty_dir_volume_source__field_descriptors,
   k8s__io__api__core__v1__empty_dir_volume_source__field_indices_by_name,
   1,  k8s__io__api__core__v1__empty_dir_volume_source__number_ranges,
@@ -16165,6 +16494,57 @@ const ProtobufCMessageDescriptor k8s__io__api__core__v1__event_source__descripto
   (ProtobufCMessageInit) k8s__io__api__core__v1__event_source__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
+static const ProtobufCFieldDescriptor k8s__io__api__core__v1__eviction_responder__field_descriptors[2] =
+{
+  {
+    "name",
+    1,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_STRING,
+    0,   /* quantifier_offset */
+    offsetof(K8s__Io__Api__Core__V1__EvictionResponder, name),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "priority",
+    2,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_INT32,
+    offsetof(K8s__Io__Api__Core__V1__EvictionResponder, has_priority),
+    offsetof(K8s__Io__Api__Core__V1__EvictionResponder, priority),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned k8s__io__api__core__v1__eviction_responder__field_indices_by_name[] = {
+  0,   /* field[0] = name */
+  1,   /* field[1] = priority */
+};
+static const ProtobufCIntRange k8s__io__api__core__v1__eviction_responder__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 2 }
+};
+const ProtobufCMessageDescriptor k8s__io__api__core__v1__eviction_responder__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "k8s.io.api.core.v1.EvictionResponder",
+  "EvictionResponder",
+  "K8s__Io__Api__Core__V1__EvictionResponder",
+  "k8s.io.api.core.v1",
+  sizeof(K8s__Io__Api__Core__V1__EvictionResponder),
+  2,
+  k8s__io__api__core__v1__eviction_responder__field_descriptors,
+  k8s__io__api__core__v1__eviction_responder__field_indices_by_name,
+  1,  k8s__io__api__core__v1__eviction_responder__number_ranges,
+  (ProtobufCMessageInit) k8s__io__api__core__v1__eviction_responder__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
 static const ProtobufCFieldDescriptor k8s__io__api__core__v1__exec_action__field_descriptors[1] =
 {
   {
@@ -16780,7 +17160,7 @@ const ProtobufCMessageDescriptor k8s__io__api__core__v1__gcepersistent_disk_volu
   (ProtobufCMessageInit) k8s__io__api__core__v1__gcepersistent_disk_volume_source__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor k8s__io__api__core__v1__grpcaction__field_descriptors[2] =
+static const ProtobufCFieldDescriptor k8s__io__api__core__v1__grpcaction__field_descriptors[3] =
 {
   {
     "port",
@@ -16806,15 +17186,28 @@ static const ProtobufCFieldDescriptor k8s__io__api__core__v1__grpcaction__field_
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "mode",
+    3,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_STRING,
+    0,   /* quantifier_offset */
+    offsetof(K8s__Io__Api__Core__V1__GRPCAction, mode),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned k8s__io__api__core__v1__grpcaction__field_indices_by_name[] = {
+  2,   /* field[2] = mode */
   0,   /* field[0] = port */
   1,   /* field[1] = service */
 };
 static const ProtobufCIntRange k8s__io__api__core__v1__grpcaction__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 2 }
+  { 0, 3 }
 };
 const ProtobufCMessageDescriptor k8s__io__api__core__v1__grpcaction__descriptor =
 {
@@ -16824,7 +17217,7 @@ const ProtobufCMessageDescriptor k8s__io__api__core__v1__grpcaction__descriptor 
   "K8s__Io__Api__Core__V1__GRPCAction",
   "k8s.io.api.core.v1",
   sizeof(K8s__Io__Api__Core__V1__GRPCAction),
-  2,
+  3,
   k8s__io__api__core__v1__grpcaction__field_descriptors,
   k8s__io__api__core__v1__grpcaction__field_indices_by_name,
   1,  k8s__io__api__core__v1__grpcaction__number_ranges,
@@ -17036,7 +17429,7 @@ const ProtobufCMessageDescriptor k8s__io__api__core__v1__glusterfs_volume_source
   (ProtobufCMessageInit) k8s__io__api__core__v1__glusterfs_volume_source__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor k8s__io__api__core__v1__httpget_action__field_descriptors[5] =
+static const ProtobufCFieldDescriptor k8s__io__api__core__v1__httpget_action__field_descriptors[6] =
 {
   {
     "path",
@@ -17098,18 +17491,31 @@ static const ProtobufCFieldDescriptor k8s__io__api__core__v1__httpget_action__fi
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "protocol",
+    6,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_STRING,
+    0,   /* quantifier_offset */
+    offsetof(K8s__Io__Api__Core__V1__HTTPGetAction, protocol),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned k8s__io__api__core__v1__httpget_action__field_indices_by_name[] = {
   2,   /* field[2] = host */
   4,   /* field[4] = httpHeaders */
   0,   /* field[0] = path */
   1,   /* field[1] = port */
+  5,   /* field[5] = protocol */
   3,   /* field[3] = scheme */
 };
 static const ProtobufCIntRange k8s__io__api__core__v1__httpget_action__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 5 }
+  { 0, 6 }
 };
 const ProtobufCMessageDescriptor k8s__io__api__core__v1__httpget_action__descriptor =
 {
@@ -17119,7 +17525,7 @@ const ProtobufCMessageDescriptor k8s__io__api__core__v1__httpget_action__descrip
   "K8s__Io__Api__Core__V1__HTTPGetAction",
   "k8s.io.api.core.v1",
   sizeof(K8s__Io__Api__Core__V1__HTTPGetAction),
-  5,
+  6,
   k8s__io__api__core__v1__httpget_action__field_descriptors,
   k8s__io__api__core__v1__httpget_action__field_indices_by_name,
   1,  k8s__io__api__core__v1__httpget_action__number_ranges,
@@ -17744,7 +18150,7 @@ const ProtobufCMessageDescriptor k8s__io__api__core__v1__image_volume_status__de
   (ProtobufCMessageInit) k8s__io__api__core__v1__image_volume_status__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor k8s__io__api__core__v1__key_to_path__field_descriptors[3] =
+static const ProtobufCFieldDescriptor k8s__io__api__core__v1__key_to_path__field_descriptors[4] =
 {
   {
     "key",
@@ -17782,16 +18188,29 @@ static const ProtobufCFieldDescriptor k8s__io__api__core__v1__key_to_path__field
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "user",
+    4,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_INT64,
+    offsetof(K8s__Io__Api__Core__V1__KeyToPath, has_user),
+    offsetof(K8s__Io__Api__Core__V1__KeyToPath, user),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned k8s__io__api__core__v1__key_to_path__field_indices_by_name[] = {
   0,   /* field[0] = key */
   2,   /* field[2] = mode */
   1,   /* field[1] = path */
+  3,   /* field[3] = user */
 };
 static const ProtobufCIntRange k8s__io__api__core__v1__key_to_path__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 3 }
+  { 0, 4 }
 };
 const ProtobufCMessageDescriptor k8s__io__api__core__v1__key_to_path__descriptor =
 {
@@ -17801,7 +18220,7 @@ const ProtobufCMessageDescriptor k8s__io__api__core__v1__key_to_path__descriptor
   "K8s__Io__Api__Core__V1__KeyToPath",
   "k8s.io.api.core.v1",
   sizeof(K8s__Io__Api__Core__V1__KeyToPath),
-  3,
+  4,
   k8s__io__api__core__v1__key_to_path__field_descriptors,
   k8s__io__api__core__v1__key_to_path__field_indices_by_name,
   1,  k8s__io__api__core__v1__key_to_path__number_ranges,
@@ -19342,58 +19761,122 @@ const ProtobufCMessageDescriptor k8s__io__api__core__v1__node_affinity__descript
   (ProtobufCMessageInit) k8s__io__api__core__v1__node_affinity__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor k8s__io__api__core__v1__node_allocatable_resource_claim_status__resources_entry__field_descriptors[2] =
+static const ProtobufCFieldDescriptor k8s__io__api__core__v1__node_allocatable_mapped_resources__field_descriptors[2] =
 {
   {
-    "key",
+    "name",
     1,
     PROTOBUF_C_LABEL_OPTIONAL,
     PROTOBUF_C_TYPE_STRING,
     0,   /* quantifier_offset */
-    offsetof(K8s__Io__Api__Core__V1__NodeAllocatableResourceClaimStatus__ResourcesEntry, key),
+    offsetof(K8s__Io__Api__Core__V1__NodeAllocatableMappedResources, name),
     NULL,
     NULL,
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
   {
-    "value",
+    "quantity",
     2,
     PROTOBUF_C_LABEL_OPTIONAL,
     PROTOBUF_C_TYPE_MESSAGE,
     0,   /* quantifier_offset */
-    offsetof(K8s__Io__Api__Core__V1__NodeAllocatableResourceClaimStatus__ResourcesEntry, value),
+    offsetof(K8s__Io__Api__Core__V1__NodeAllocatableMappedResources, quantity),
     &k8s__io__apimachinery__pkg__api__resource__quantity__descriptor,
     NULL,
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
 };
-static const unsigned k8s__io__api__core__v1__node_allocatable_resource_claim_status__resources_entry__field_indices_by_name[] = {
-  0,   /* field[0] = key */
-  1,   /* field[1] = value */
+static const unsigned k8s__io__api__core__v1__node_allocatable_mapped_resources__field_indices_by_name[] = {
+  0,   /* field[0] = name */
+  1,   /* field[1] = quantity */
 };
-static const ProtobufCIntRange k8s__io__api__core__v1__node_allocatable_resource_claim_status__resources_entry__number_ranges[1 + 1] =
+static const ProtobufCIntRange k8s__io__api__core__v1__node_allocatable_mapped_resources__number_ranges[1 + 1] =
 {
   { 1, 0 },
   { 0, 2 }
 };
-const ProtobufCMessageDescriptor k8s__io__api__core__v1__node_allocatable_resource_claim_status__resources_entry__descriptor =
+const ProtobufCMessageDescriptor k8s__io__api__core__v1__node_allocatable_mapped_resources__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
-  "k8s.io.api.core.v1.NodeAllocatableResourceClaimStatus.ResourcesEntry",
-  "ResourcesEntry",
-  "K8s__Io__Api__Core__V1__NodeAllocatableResourceClaimStatus__ResourcesEntry",
+  "k8s.io.api.core.v1.NodeAllocatableMappedResources",
+  "NodeAllocatableMappedResources",
+  "K8s__Io__Api__Core__V1__NodeAllocatableMappedResources",
   "k8s.io.api.core.v1",
-  sizeof(K8s__Io__Api__Core__V1__NodeAllocatableResourceClaimStatus__ResourcesEntry),
+  sizeof(K8s__Io__Api__Core__V1__NodeAllocatableMappedResources),
   2,
-  k8s__io__api__core__v1__node_allocatable_resource_claim_status__resources_entry__field_descriptors,
-  k8s__io__api__core__v1__node_allocatable_resource_claim_status__resources_entry__field_indices_by_name,
-  1,  k8s__io__api__core__v1__node_allocatable_resource_claim_status__resources_entry__number_ranges,
-  (ProtobufCMessageInit) k8s__io__api__core__v1__node_allocatable_resource_claim_status__resources_entry__init,
+  k8s__io__api__core__v1__node_allocatable_mapped_resources__field_descriptors,
+  k8s__io__api__core__v1__node_allocatable_mapped_resources__field_indices_by_name,
+  1,  k8s__io__api__core__v1__node_allocatable_mapped_resources__number_ranges,
+  (ProtobufCMessageInit) k8s__io__api__core__v1__node_allocatable_mapped_resources__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor k8s__io__api__core__v1__node_allocatable_resource_claim_status__field_descriptors[3] =
+static const ProtobufCFieldDescriptor k8s__io__api__core__v1__node_allocatable_overhead_resources__field_descriptors[3] =
+{
+  {
+    "name",
+    1,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_STRING,
+    0,   /* quantifier_offset */
+    offsetof(K8s__Io__Api__Core__V1__NodeAllocatableOverheadResources, name),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "perPod",
+    2,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(K8s__Io__Api__Core__V1__NodeAllocatableOverheadResources, perpod),
+    &k8s__io__apimachinery__pkg__api__resource__quantity__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "perContainer",
+    3,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(K8s__Io__Api__Core__V1__NodeAllocatableOverheadResources, percontainer),
+    &k8s__io__apimachinery__pkg__api__resource__quantity__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned k8s__io__api__core__v1__node_allocatable_overhead_resources__field_indices_by_name[] = {
+  0,   /* field[0] = name */
+  2,   /* field[2] = perContainer */
+  1,   /* field[1] = perPod */
+};
+static const ProtobufCIntRange k8s__io__api__core__v1__node_allocatable_overhead_resources__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 3 }
+};
+const ProtobufCMessageDescriptor k8s__io__api__core__v1__node_allocatable_overhead_resources__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "k8s.io.api.core.v1.NodeAllocatableOverheadResources",
+  "NodeAllocatableOverheadResources",
+  "K8s__Io__Api__Core__V1__NodeAllocatableOverheadResources",
+  "k8s.io.api.core.v1",
+  sizeof(K8s__Io__Api__Core__V1__NodeAllocatableOverheadResources),
+  3,
+  k8s__io__api__core__v1__node_allocatable_overhead_resources__field_descriptors,
+  k8s__io__api__core__v1__node_allocatable_overhead_resources__field_indices_by_name,
+  1,  k8s__io__api__core__v1__node_allocatable_overhead_resources__number_ranges,
+  (ProtobufCMessageInit) k8s__io__api__core__v1__node_allocatable_overhead_resources__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor k8s__io__api__core__v1__node_allocatable_resource_claim_status__field_descriptors[4] =
 {
   {
     "resourceClaimName",
@@ -19420,13 +19903,25 @@ static const ProtobufCFieldDescriptor k8s__io__api__core__v1__node_allocatable_r
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
   {
-    "resources",
-    3,
+    "mapping",
+    4,
     PROTOBUF_C_LABEL_REPEATED,
     PROTOBUF_C_TYPE_MESSAGE,
-    offsetof(K8s__Io__Api__Core__V1__NodeAllocatableResourceClaimStatus, n_resources),
-    offsetof(K8s__Io__Api__Core__V1__NodeAllocatableResourceClaimStatus, resources),
-    &k8s__io__api__core__v1__node_allocatable_resource_claim_status__resources_entry__descriptor,
+    offsetof(K8s__Io__Api__Core__V1__NodeAllocatableResourceClaimStatus, n_mapping),
+    offsetof(K8s__Io__Api__Core__V1__NodeAllocatableResourceClaimStatus, mapping),
+    &k8s__io__api__core__v1__node_allocatable_mapped_resources__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "overhead",
+    5,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(K8s__Io__Api__Core__V1__NodeAllocatableResourceClaimStatus, n_overhead),
+    offsetof(K8s__Io__Api__Core__V1__NodeAllocatableResourceClaimStatus, overhead),
+    &k8s__io__api__core__v1__node_allocatable_overhead_resources__descriptor,
     NULL,
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
@@ -19434,13 +19929,15 @@ static const ProtobufCFieldDescriptor k8s__io__api__core__v1__node_allocatable_r
 };
 static const unsigned k8s__io__api__core__v1__node_allocatable_resource_claim_status__field_indices_by_name[] = {
   1,   /* field[1] = containers */
+  2,   /* field[2] = mapping */
+  3,   /* field[3] = overhead */
   0,   /* field[0] = resourceClaimName */
-  2,   /* field[2] = resources */
 };
-static const ProtobufCIntRange k8s__io__api__core__v1__node_allocatable_resource_claim_status__number_ranges[1 + 1] =
+static const ProtobufCIntRange k8s__io__api__core__v1__node_allocatable_resource_claim_status__number_ranges[2 + 1] =
 {
   { 1, 0 },
-  { 0, 3 }
+  { 4, 2 },
+  { 0, 4 }
 };
 const ProtobufCMessageDescriptor k8s__io__api__core__v1__node_allocatable_resource_claim_status__descriptor =
 {
@@ -19450,10 +19947,10 @@ const ProtobufCMessageDescriptor k8s__io__api__core__v1__node_allocatable_resour
   "K8s__Io__Api__Core__V1__NodeAllocatableResourceClaimStatus",
   "k8s.io.api.core.v1",
   sizeof(K8s__Io__Api__Core__V1__NodeAllocatableResourceClaimStatus),
-  3,
+  4,
   k8s__io__api__core__v1__node_allocatable_resource_claim_status__field_descriptors,
   k8s__io__api__core__v1__node_allocatable_resource_claim_status__field_indices_by_name,
-  1,  k8s__io__api__core__v1__node_allocatable_resource_claim_status__number_ranges,
+  2,  k8s__io__api__core__v1__node_allocatable_resource_claim_status__number_ranges,
   (ProtobufCMessageInit) k8s__io__api__core__v1__node_allocatable_resource_claim_status__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
@@ -19802,6 +20299,44 @@ const ProtobufCMessageDescriptor k8s__io__api__core__v1__node_list__descriptor =
   (ProtobufCMessageInit) k8s__io__api__core__v1__node_list__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
+static const ProtobufCFieldDescriptor k8s__io__api__core__v1__node_pod_preemption_policy__field_descriptors[1] =
+{
+  {
+    "disableResizePreemption",
+    1,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_STRING,
+    offsetof(K8s__Io__Api__Core__V1__NodePodPreemptionPolicy, n_disableresizepreemption),
+    offsetof(K8s__Io__Api__Core__V1__NodePodPreemptionPolicy, disableresizepreemption),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned k8s__io__api__core__v1__node_pod_preemption_policy__field_indices_by_name[] = {
+  0,   /* field[0] = disableResizePreemption */
+};
+static const ProtobufCIntRange k8s__io__api__core__v1__node_pod_preemption_policy__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 1 }
+};
+const ProtobufCMessageDescriptor k8s__io__api__core__v1__node_pod_preemption_policy__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "k8s.io.api.core.v1.NodePodPreemptionPolicy",
+  "NodePodPreemptionPolicy",
+  "K8s__Io__Api__Core__V1__NodePodPreemptionPolicy",
+  "k8s.io.api.core.v1",
+  sizeof(K8s__Io__Api__Core__V1__NodePodPreemptionPolicy),
+  1,
+  k8s__io__api__core__v1__node_pod_preemption_policy__field_descriptors,
+  k8s__io__api__core__v1__node_pod_preemption_policy__field_indices_by_name,
+  1,  k8s__io__api__core__v1__node_pod_preemption_policy__number_ranges,
+  (ProtobufCMessageInit) k8s__io__api__core__v1__node_pod_preemption_policy__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
 static const ProtobufCFieldDescriptor k8s__io__api__core__v1__node_proxy_options__field_descriptors[1] =
 {
   {
@@ -20095,7 +20630,7 @@ const ProtobufCMessageDescriptor k8s__io__api__core__v1__node_selector_term__des
   (ProtobufCMessageInit) k8s__io__api__core__v1__node_selector_term__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor k8s__io__api__core__v1__node_spec__field_descriptors[7] =
+static const ProtobufCFieldDescriptor k8s__io__api__core__v1__node_spec__field_descriptors[8] =
 {
   {
     "podCIDR",
@@ -20181,12 +20716,25 @@ static const ProtobufCFieldDescriptor k8s__io__api__core__v1__node_spec__field_d
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "podPreemptionPolicy",
+    8,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(K8s__Io__Api__Core__V1__NodeSpec, podpreemptionpolicy),
+    &k8s__io__api__core__v1__node_pod_preemption_policy__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned k8s__io__api__core__v1__node_spec__field_indices_by_name[] = {
   5,   /* field[5] = configSource */
   1,   /* field[1] = externalID */
   0,   /* field[0] = podCIDR */
   6,   /* field[6] = podCIDRs */
+  7,   /* field[7] = podPreemptionPolicy */
   2,   /* field[2] = providerID */
   4,   /* field[4] = taints */
   3,   /* field[3] = unschedulable */
@@ -20194,7 +20742,7 @@ static const unsigned k8s__io__api__core__v1__node_spec__field_indices_by_name[]
 static const ProtobufCIntRange k8s__io__api__core__v1__node_spec__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 7 }
+  { 0, 8 }
 };
 const ProtobufCMessageDescriptor k8s__io__api__core__v1__node_spec__descriptor =
 {
@@ -20204,7 +20752,7 @@ const ProtobufCMessageDescriptor k8s__io__api__core__v1__node_spec__descriptor =
   "K8s__Io__Api__Core__V1__NodeSpec",
   "k8s.io.api.core.v1",
   sizeof(K8s__Io__Api__Core__V1__NodeSpec),
-  7,
+  8,
   k8s__io__api__core__v1__node_spec__field_descriptors,
   k8s__io__api__core__v1__node_spec__field_indices_by_name,
   1,  k8s__io__api__core__v1__node_spec__number_ranges,
@@ -20558,7 +21106,7 @@ const ProtobufCMessageDescriptor k8s__io__api__core__v1__node_swap_status__descr
   (ProtobufCMessageInit) k8s__io__api__core__v1__node_swap_status__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor k8s__io__api__core__v1__node_system_info__field_descriptors[11] =
+static const ProtobufCFieldDescriptor k8s__io__api__core__v1__node_system_info__field_descriptors[12] =
 {
   {
     "machineID",
@@ -20692,6 +21240,18 @@ static const ProtobufCFieldDescriptor k8s__io__api__core__v1__node_system_info__
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "runningInUserNamespace",
+    12,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_BOOL,
+    offsetof(K8s__Io__Api__Core__V1__NodeSystemInfo, has_runninginusernamespace),
+    offsetof(K8s__Io__Api__Core__V1__NodeSystemInfo, runninginusernamespace),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned k8s__io__api__core__v1__node_system_info__field_indices_by_name[] = {
   9,   /* field[9] = architecture */
@@ -20703,13 +21263,14 @@ static const unsigned k8s__io__api__core__v1__node_system_info__field_indices_by
   0,   /* field[0] = machineID */
   8,   /* field[8] = operatingSystem */
   4,   /* field[4] = osImage */
+  11,   /* field[11] = runningInUserNamespace */
   10,   /* field[10] = swap */
   1,   /* field[1] = systemUUID */
 };
 static const ProtobufCIntRange k8s__io__api__core__v1__node_system_info__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 11 }
+  { 0, 12 }
 };
 const ProtobufCMessageDescriptor k8s__io__api__core__v1__node_system_info__descriptor =
 {
@@ -20719,7 +21280,7 @@ const ProtobufCMessageDescriptor k8s__io__api__core__v1__node_system_info__descr
   "K8s__Io__Api__Core__V1__NodeSystemInfo",
   "k8s.io.api.core.v1",
   sizeof(K8s__Io__Api__Core__V1__NodeSystemInfo),
-  11,
+  12,
   k8s__io__api__core__v1__node_system_info__field_descriptors,
   k8s__io__api__core__v1__node_system_info__field_indices_by_name,
   1,  k8s__io__api__core__v1__node_system_info__number_ranges,
@@ -21470,7 +22031,7 @@ const ProtobufCMessageDescriptor k8s__io__api__core__v1__persistent_volume_claim
   (ProtobufCMessageInit) k8s__io__api__core__v1__persistent_volume_claim_status__allocated_resource_statuses_entry__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor k8s__io__api__core__v1__persistent_volume_claim_status__field_descriptors[8] =
+static const ProtobufCFieldDescriptor k8s__io__api__core__v1__persistent_volume_claim_status__field_descriptors[9] =
 {
   {
     "phase",
@@ -21568,6 +22129,18 @@ static const ProtobufCFieldDescriptor k8s__io__api__core__v1__persistent_volume_
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "healthStatus",
+    10,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(K8s__Io__Api__Core__V1__PersistentVolumeClaimStatus, healthstatus),
+    &k8s__io__api__core__v1__volume_health_status__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned k8s__io__api__core__v1__persistent_volume_claim_status__field_indices_by_name[] = {
   1,   /* field[1] = accessModes */
@@ -21576,6 +22149,7 @@ static const unsigned k8s__io__api__core__v1__persistent_volume_claim_status__fi
   2,   /* field[2] = capacity */
   3,   /* field[3] = conditions */
   6,   /* field[6] = currentVolumeAttributesClassName */
+  8,   /* field[8] = healthStatus */
   7,   /* field[7] = modifyVolumeStatus */
   0,   /* field[0] = phase */
 };
@@ -21583,7 +22157,7 @@ static const ProtobufCIntRange k8s__io__api__core__v1__persistent_volume_claim_s
 {
   { 1, 0 },
   { 7, 5 },
-  { 0, 8 }
+  { 0, 9 }
 };
 const ProtobufCMessageDescriptor k8s__io__api__core__v1__persistent_volume_claim_status__descriptor =
 {
@@ -21593,7 +22167,7 @@ const ProtobufCMessageDescriptor k8s__io__api__core__v1__persistent_volume_claim
   "K8s__Io__Api__Core__V1__PersistentVolumeClaimStatus",
   "k8s.io.api.core.v1",
   sizeof(K8s__Io__Api__Core__V1__PersistentVolumeClaimStatus),
-  8,
+  9,
   k8s__io__api__core__v1__persistent_volume_claim_status__field_descriptors,
   k8s__io__api__core__v1__persistent_volume_claim_status__field_indices_by_name,
   2,  k8s__io__api__core__v1__persistent_volume_claim_status__number_ranges,
@@ -22808,7 +23382,7 @@ const ProtobufCMessageDescriptor k8s__io__api__core__v1__pod_certificate_project
   (ProtobufCMessageInit) k8s__io__api__core__v1__pod_certificate_projection__user_annotations_entry__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor k8s__io__api__core__v1__pod_certificate_projection__field_descriptors[7] =
+static const ProtobufCFieldDescriptor k8s__io__api__core__v1__pod_certificate_projection__field_descriptors[8] =
 {
   {
     "signerName",
@@ -22894,6 +23468,18 @@ static const ProtobufCFieldDescriptor k8s__io__api__core__v1__pod_certificate_pr
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "user",
+    8,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_INT64,
+    offsetof(K8s__Io__Api__Core__V1__PodCertificateProjection, has_user),
+    offsetof(K8s__Io__Api__Core__V1__PodCertificateProjection, user),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned k8s__io__api__core__v1__pod_certificate_projection__field_indices_by_name[] = {
   5,   /* field[5] = certificateChainPath */
@@ -22902,12 +23488,13 @@ static const unsigned k8s__io__api__core__v1__pod_certificate_projection__field_
   1,   /* field[1] = keyType */
   2,   /* field[2] = maxExpirationSeconds */
   0,   /* field[0] = signerName */
+  7,   /* field[7] = user */
   6,   /* field[6] = userAnnotations */
 };
 static const ProtobufCIntRange k8s__io__api__core__v1__pod_certificate_projection__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 7 }
+  { 0, 8 }
 };
 const ProtobufCMessageDescriptor k8s__io__api__core__v1__pod_certificate_projection__descriptor =
 {
@@ -22917,7 +23504,7 @@ const ProtobufCMessageDescriptor k8s__io__api__core__v1__pod_certificate_project
   "K8s__Io__Api__Core__V1__PodCertificateProjection",
   "k8s.io.api.core.v1",
   sizeof(K8s__Io__Api__Core__V1__PodCertificateProjection),
-  7,
+  8,
   k8s__io__api__core__v1__pod_certificate_projection__field_descriptors,
   k8s__io__api__core__v1__pod_certificate_projection__field_indices_by_name,
   1,  k8s__io__api__core__v1__pod_certificate_projection__number_ranges,
@@ -24231,7 +24818,7 @@ const ProtobufCMessageDescriptor k8s__io__api__core__v1__pod_spec__overhead_entr
   (ProtobufCMessageInit) k8s__io__api__core__v1__pod_spec__overhead_entry__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor k8s__io__api__core__v1__pod_spec__field_descriptors[42] =
+static const ProtobufCFieldDescriptor k8s__io__api__core__v1__pod_spec__field_descriptors[43] =
 {
   {
     "volumes",
@@ -24737,6 +25324,18 @@ static const ProtobufCFieldDescriptor k8s__io__api__core__v1__pod_spec__field_de
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "evictionResponders",
+    44,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(K8s__Io__Api__Core__V1__PodSpec, n_evictionresponders),
+    offsetof(K8s__Io__Api__Core__V1__PodSpec, evictionresponders),
+    &k8s__io__api__core__v1__eviction_responder__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned k8s__io__api__core__v1__pod_spec__field_indices_by_name[] = {
   4,   /* field[4] = activeDeadlineSeconds */
@@ -24747,6 +25346,7 @@ static const unsigned k8s__io__api__core__v1__pod_spec__field_indices_by_name[] 
   5,   /* field[5] = dnsPolicy */
   29,   /* field[29] = enableServiceLinks */
   33,   /* field[33] = ephemeralContainers */
+  42,   /* field[42] = evictionResponders */
   22,   /* field[22] = hostAliases */
   12,   /* field[12] = hostIPC */
   10,   /* field[10] = hostNetwork */
@@ -24786,7 +25386,7 @@ static const ProtobufCIntRange k8s__io__api__core__v1__pod_spec__number_ranges[2
 {
   { 1, 0 },
   { 43, 41 },
-  { 0, 42 }
+  { 0, 43 }
 };
 const ProtobufCMessageDescriptor k8s__io__api__core__v1__pod_spec__descriptor =
 {
@@ -24796,7 +25396,7 @@ const ProtobufCMessageDescriptor k8s__io__api__core__v1__pod_spec__descriptor =
   "K8s__Io__Api__Core__V1__PodSpec",
   "k8s.io.api.core.v1",
   sizeof(K8s__Io__Api__Core__V1__PodSpec),
-  42,
+  43,
   k8s__io__api__core__v1__pod_spec__field_descriptors,
   k8s__io__api__core__v1__pod_spec__field_indices_by_name,
   2,  k8s__io__api__core__v1__pod_spec__number_ranges,
@@ -24854,7 +25454,7 @@ const ProtobufCMessageDescriptor k8s__io__api__core__v1__pod_status__allocated_r
   (ProtobufCMessageInit) k8s__io__api__core__v1__pod_status__allocated_resources_entry__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor k8s__io__api__core__v1__pod_status__field_descriptors[21] =
+static const ProtobufCFieldDescriptor k8s__io__api__core__v1__pod_status__field_descriptors[22] =
 {
   {
     "phase",
@@ -25108,6 +25708,18 @@ static const ProtobufCFieldDescriptor k8s__io__api__core__v1__pod_status__field_
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "volumeHealth",
+    22,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(K8s__Io__Api__Core__V1__PodStatus, n_volumehealth),
+    offsetof(K8s__Io__Api__Core__V1__PodStatus, volumehealth),
+    &k8s__io__api__core__v1__pod_volume_health__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned k8s__io__api__core__v1__pod_status__field_indices_by_name[] = {
   18,   /* field[18] = allocatedResources */
@@ -25131,11 +25743,12 @@ static const unsigned k8s__io__api__core__v1__pod_status__field_indices_by_name[
   14,   /* field[14] = resourceClaimStatuses */
   19,   /* field[19] = resources */
   6,   /* field[6] = startTime */
+  21,   /* field[21] = volumeHealth */
 };
 static const ProtobufCIntRange k8s__io__api__core__v1__pod_status__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 21 }
+  { 0, 22 }
 };
 const ProtobufCMessageDescriptor k8s__io__api__core__v1__pod_status__descriptor =
 {
@@ -25145,62 +25758,11 @@ const ProtobufCMessageDescriptor k8s__io__api__core__v1__pod_status__descriptor 
   "K8s__Io__Api__Core__V1__PodStatus",
   "k8s.io.api.core.v1",
   sizeof(K8s__Io__Api__Core__V1__PodStatus),
-  21,
+  22,
   k8s__io__api__core__v1__pod_status__field_descriptors,
   k8s__io__api__core__v1__pod_status__field_indices_by_name,
   1,  k8s__io__api__core__v1__pod_status__number_ranges,
   (ProtobufCMessageInit) k8s__io__api__core__v1__pod_status__init,
-  NULL,NULL,NULL    /* reserved[123] */
-};
-static const ProtobufCFieldDescriptor k8s__io__api__core__v1__pod_status_result__field_descriptors[2] =
-{
-  {
-    "metadata",
-    1,
-    PROTOBUF_C_LABEL_OPTIONAL,
-    PROTOBUF_C_TYPE_MESSAGE,
-    0,   /* quantifier_offset */
-    offsetof(K8s__Io__Api__Core__V1__PodStatusResult, metadata),
-    &k8s__io__apimachinery__pkg__apis__meta__v1__object_meta__descriptor,
-    NULL,
-    0,             /* flags */
-    0,NULL,NULL    /* reserved1,reserved2, etc */
-  },
-  {
-    "status",
-    2,
-    PROTOBUF_C_LABEL_OPTIONAL,
-    PROTOBUF_C_TYPE_MESSAGE,
-    0,   /* quantifier_offset */
-    offsetof(K8s__Io__Api__Core__V1__PodStatusResult, status),
-    &k8s__io__api__core__v1__pod_status__descriptor,
-    NULL,
-    0,             /* flags */
-    0,NULL,NULL    /* reserved1,reserved2, etc */
-  },
-};
-static const unsigned k8s__io__api__core__v1__pod_status_result__field_indices_by_name[] = {
-  0,   /* field[0] = metadata */
-  1,   /* field[1] = status */
-};
-static const ProtobufCIntRange k8s__io__api__core__v1__pod_status_result__number_ranges[1 + 1] =
-{
-  { 1, 0 },
-  { 0, 2 }
-};
-const ProtobufCMessageDescriptor k8s__io__api__core__v1__pod_status_result__descriptor =
-{
-  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
-  "k8s.io.api.core.v1.PodStatusResult",
-  "PodStatusResult",
-  "K8s__Io__Api__Core__V1__PodStatusResult",
-  "k8s.io.api.core.v1",
-  sizeof(K8s__Io__Api__Core__V1__PodStatusResult),
-  2,
-  k8s__io__api__core__v1__pod_status_result__field_descriptors,
-  k8s__io__api__core__v1__pod_status_result__field_indices_by_name,
-  1,  k8s__io__api__core__v1__pod_status_result__number_ranges,
-  (ProtobufCMessageInit) k8s__io__api__core__v1__pod_status_result__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
 static const ProtobufCFieldDescriptor k8s__io__api__core__v1__pod_template__field_descriptors[2] =
@@ -25354,6 +25916,70 @@ const ProtobufCMessageDescriptor k8s__io__api__core__v1__pod_template_spec__desc
   k8s__io__api__core__v1__pod_template_spec__field_indices_by_name,
   1,  k8s__io__api__core__v1__pod_template_spec__number_ranges,
   (ProtobufCMessageInit) k8s__io__api__core__v1__pod_template_spec__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor k8s__io__api__core__v1__pod_volume_health__field_descriptors[3] =
+{
+  {
+    "name",
+    1,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_STRING,
+    0,   /* quantifier_offset */
+    offsetof(K8s__Io__Api__Core__V1__PodVolumeHealth, name),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "healthConditions",
+    2,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(K8s__Io__Api__Core__V1__PodVolumeHealth, n_healthconditions),
+    offsetof(K8s__Io__Api__Core__V1__PodVolumeHealth, healthconditions),
+    &k8s__io__api__core__v1__volume_health_condition__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "lastTransitionTime",
+    3,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(K8s__Io__Api__Core__V1__PodVolumeHealth, lasttransitiontime),
+    &k8s__io__apimachinery__pkg__apis__meta__v1__time__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned k8s__io__api__core__v1__pod_volume_health__field_indices_by_name[] = {
+  1,   /* field[1] = healthConditions */
+  2,   /* field[2] = lastTransitionTime */
+  0,   /* field[0] = name */
+};
+static const ProtobufCIntRange k8s__io__api__core__v1__pod_volume_health__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 3 }
+};
+const ProtobufCMessageDescriptor k8s__io__api__core__v1__pod_volume_health__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "k8s.io.api.core.v1.PodVolumeHealth",
+  "PodVolumeHealth",
+  "K8s__Io__Api__Core__V1__PodVolumeHealth",
+  "k8s.io.api.core.v1",
+  sizeof(K8s__Io__Api__Core__V1__PodVolumeHealth),
+  3,
+  k8s__io__api__core__v1__pod_volume_health__field_descriptors,
+  k8s__io__api__core__v1__pod_volume_health__field_indices_by_name,
+  1,  k8s__io__api__core__v1__pod_volume_health__number_ranges,
+  (ProtobufCMessageInit) k8s__io__api__core__v1__pod_volume_health__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
 static const ProtobufCFieldDescriptor k8s__io__api__core__v1__port_status__field_descriptors[3] =
@@ -25843,7 +26469,7 @@ const ProtobufCMessageDescriptor k8s__io__api__core__v1__probe_handler__descript
   (ProtobufCMessageInit) k8s__io__api__core__v1__probe_handler__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor k8s__io__api__core__v1__projected_volume_source__field_descriptors[2] =
+static const ProtobufCFieldDescriptor k8s__io__api__core__v1__projected_volume_source__field_descriptors[3] =
 {
   {
     "sources",
@@ -25869,15 +26495,28 @@ static const ProtobufCFieldDescriptor k8s__io__api__core__v1__projected_volume_s
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "defaultUser",
+    3,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_INT64,
+    offsetof(K8s__Io__Api__Core__V1__ProjectedVolumeSource, has_defaultuser),
+    offsetof(K8s__Io__Api__Core__V1__ProjectedVolumeSource, defaultuser),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned k8s__io__api__core__v1__projected_volume_source__field_indices_by_name[] = {
   1,   /* field[1] = defaultMode */
+  2,   /* field[2] = defaultUser */
   0,   /* field[0] = sources */
 };
 static const ProtobufCIntRange k8s__io__api__core__v1__projected_volume_source__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 2 }
+  { 0, 3 }
 };
 const ProtobufCMessageDescriptor k8s__io__api__core__v1__projected_volume_source__descriptor =
 {
@@ -25887,7 +26526,7 @@ const ProtobufCMessageDescriptor k8s__io__api__core__v1__projected_volume_source
   "K8s__Io__Api__Core__V1__ProjectedVolumeSource",
   "k8s.io.api.core.v1",
   sizeof(K8s__Io__Api__Core__V1__ProjectedVolumeSource),
-  2,
+  3,
   k8s__io__api__core__v1__projected_volume_source__field_descriptors,
   k8s__io__api__core__v1__projected_volume_source__field_indices_by_name,
   1,  k8s__io__api__core__v1__projected_volume_source__number_ranges,
@@ -28549,7 +29188,7 @@ const ProtobufCMessageDescriptor k8s__io__api__core__v1__secret_reference__descr
   (ProtobufCMessageInit) k8s__io__api__core__v1__secret_reference__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor k8s__io__api__core__v1__secret_volume_source__field_descriptors[4] =
+static const ProtobufCFieldDescriptor k8s__io__api__core__v1__secret_volume_source__field_descriptors[5] =
 {
   {
     "secretName",
@@ -28599,9 +29238,22 @@ static const ProtobufCFieldDescriptor k8s__io__api__core__v1__secret_volume_sour
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "defaultUser",
+    5,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_INT64,
+    offsetof(K8s__Io__Api__Core__V1__SecretVolumeSource, has_defaultuser),
+    offsetof(K8s__Io__Api__Core__V1__SecretVolumeSource, defaultuser),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned k8s__io__api__core__v1__secret_volume_source__field_indices_by_name[] = {
   2,   /* field[2] = defaultMode */
+  4,   /* field[4] = defaultUser */
   1,   /* field[1] = items */
   3,   /* field[3] = optional */
   0,   /* field[0] = secretName */
@@ -28609,7 +29261,7 @@ static const unsigned k8s__io__api__core__v1__secret_volume_source__field_indice
 static const ProtobufCIntRange k8s__io__api__core__v1__secret_volume_source__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 4 }
+  { 0, 5 }
 };
 const ProtobufCMessageDescriptor k8s__io__api__core__v1__secret_volume_source__descriptor =
 {
@@ -28619,7 +29271,7 @@ const ProtobufCMessageDescriptor k8s__io__api__core__v1__secret_volume_source__d
   "K8s__Io__Api__Core__V1__SecretVolumeSource",
   "k8s.io.api.core.v1",
   sizeof(K8s__Io__Api__Core__V1__SecretVolumeSource),
-  4,
+  5,
   k8s__io__api__core__v1__secret_volume_source__field_descriptors,
   k8s__io__api__core__v1__secret_volume_source__field_indices_by_name,
   1,  k8s__io__api__core__v1__secret_volume_source__number_ranges,
@@ -29037,7 +29689,7 @@ const ProtobufCMessageDescriptor k8s__io__api__core__v1__service_account_list__d
   (ProtobufCMessageInit) k8s__io__api__core__v1__service_account_list__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor k8s__io__api__core__v1__service_account_token_projection__field_descriptors[3] =
+static const ProtobufCFieldDescriptor k8s__io__api__core__v1__service_account_token_projection__field_descriptors[4] =
 {
   {
     "audience",
@@ -29075,16 +29727,29 @@ static const ProtobufCFieldDescriptor k8s__io__api__core__v1__service_account_to
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "user",
+    4,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_INT64,
+    offsetof(K8s__Io__Api__Core__V1__ServiceAccountTokenProjection, has_user),
+    offsetof(K8s__Io__Api__Core__V1__ServiceAccountTokenProjection, user),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned k8s__io__api__core__v1__service_account_token_projection__field_indices_by_name[] = {
   0,   /* field[0] = audience */
   1,   /* field[1] = expirationSeconds */
   2,   /* field[2] = path */
+  3,   /* field[3] = user */
 };
 static const ProtobufCIntRange k8s__io__api__core__v1__service_account_token_projection__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 3 }
+  { 0, 4 }
 };
 const ProtobufCMessageDescriptor k8s__io__api__core__v1__service_account_token_projection__descriptor =
 {
@@ -29094,7 +29759,7 @@ const ProtobufCMessageDescriptor k8s__io__api__core__v1__service_account_token_p
   "K8s__Io__Api__Core__V1__ServiceAccountTokenProjection",
   "k8s.io.api.core.v1",
   sizeof(K8s__Io__Api__Core__V1__ServiceAccountTokenProjection),
-  3,
+  4,
   k8s__io__api__core__v1__service_account_token_projection__field_descriptors,
   k8s__io__api__core__v1__service_account_token_projection__field_indices_by_name,
   1,  k8s__io__api__core__v1__service_account_token_projection__number_ranges,
@@ -30668,7 +31333,122 @@ const ProtobufCMessageDescriptor k8s__io__api__core__v1__volume_device__descript
   (ProtobufCMessageInit) k8s__io__api__core__v1__volume_device__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor k8s__io__api__core__v1__volume_mount__field_descriptors[7] =
+static const ProtobufCFieldDescriptor k8s__io__api__core__v1__volume_health_condition__field_descriptors[3] =
+{
+  {
+    "status",
+    1,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_STRING,
+    0,   /* quantifier_offset */
+    offsetof(K8s__Io__Api__Core__V1__VolumeHealthCondition, status),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "reason",
+    2,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_STRING,
+    0,   /* quantifier_offset */
+    offsetof(K8s__Io__Api__Core__V1__VolumeHealthCondition, reason),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "message",
+    3,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_STRING,
+    0,   /* quantifier_offset */
+    offsetof(K8s__Io__Api__Core__V1__VolumeHealthCondition, message),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned k8s__io__api__core__v1__volume_health_condition__field_indices_by_name[] = {
+  2,   /* field[2] = message */
+  1,   /* field[1] = reason */
+  0,   /* field[0] = status */
+};
+static const ProtobufCIntRange k8s__io__api__core__v1__volume_health_condition__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 3 }
+};
+const ProtobufCMessageDescriptor k8s__io__api__core__v1__volume_health_condition__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "k8s.io.api.core.v1.VolumeHealthCondition",
+  "VolumeHealthCondition",
+  "K8s__Io__Api__Core__V1__VolumeHealthCondition",
+  "k8s.io.api.core.v1",
+  sizeof(K8s__Io__Api__Core__V1__VolumeHealthCondition),
+  3,
+  k8s__io__api__core__v1__volume_health_condition__field_descriptors,
+  k8s__io__api__core__v1__volume_health_condition__field_indices_by_name,
+  1,  k8s__io__api__core__v1__volume_health_condition__number_ranges,
+  (ProtobufCMessageInit) k8s__io__api__core__v1__volume_health_condition__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor k8s__io__api__core__v1__volume_health_status__field_descriptors[2] =
+{
+  {
+    "healthConditions",
+    1,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(K8s__Io__Api__Core__V1__VolumeHealthStatus, n_healthconditions),
+    offsetof(K8s__Io__Api__Core__V1__VolumeHealthStatus, healthconditions),
+    &k8s__io__api__core__v1__volume_health_condition__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "lastTransitionTime",
+    2,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(K8s__Io__Api__Core__V1__VolumeHealthStatus, lasttransitiontime),
+    &k8s__io__apimachinery__pkg__apis__meta__v1__time__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned k8s__io__api__core__v1__volume_health_status__field_indices_by_name[] = {
+  0,   /* field[0] = healthConditions */
+  1,   /* field[1] = lastTransitionTime */
+};
+static const ProtobufCIntRange k8s__io__api__core__v1__volume_health_status__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 2 }
+};
+const ProtobufCMessageDescriptor k8s__io__api__core__v1__volume_health_status__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "k8s.io.api.core.v1.VolumeHealthStatus",
+  "VolumeHealthStatus",
+  "K8s__Io__Api__Core__V1__VolumeHealthStatus",
+  "k8s.io.api.core.v1",
+  sizeof(K8s__Io__Api__Core__V1__VolumeHealthStatus),
+  2,
+  k8s__io__api__core__v1__volume_health_status__field_descriptors,
+  k8s__io__api__core__v1__volume_health_status__field_indices_by_name,
+  1,  k8s__io__api__core__v1__volume_health_status__number_ranges,
+  (ProtobufCMessageInit) k8s__io__api__core__v1__volume_health_status__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor k8s__io__api__core__v1__volume_mount__field_descriptors[8] =
 {
   {
     "name",
@@ -30754,8 +31534,21 @@ static const ProtobufCFieldDescriptor k8s__io__api__core__v1__volume_mount__fiel
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "bindMountOptions",
+    8,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_STRING,
+    offsetof(K8s__Io__Api__Core__V1__VolumeMount, n_bindmountoptions),
+    offsetof(K8s__Io__Api__Core__V1__VolumeMount, bindmountoptions),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned k8s__io__api__core__v1__volume_mount__field_indices_by_name[] = {
+  7,   /* field[7] = bindMountOptions */
   2,   /* field[2] = mountPath */
   4,   /* field[4] = mountPropagation */
   0,   /* field[0] = name */
@@ -30767,7 +31560,7 @@ static const unsigned k8s__io__api__core__v1__volume_mount__field_indices_by_nam
 static const ProtobufCIntRange k8s__io__api__core__v1__volume_mount__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 7 }
+  { 0, 8 }
 };
 const ProtobufCMessageDescriptor k8s__io__api__core__v1__volume_mount__descriptor =
 {
@@ -30777,7 +31570,7 @@ const ProtobufCMessageDescriptor k8s__io__api__core__v1__volume_mount__descripto
   "K8s__Io__Api__Core__V1__VolumeMount",
   "k8s.io.api.core.v1",
   sizeof(K8s__Io__Api__Core__V1__VolumeMount),
-  7,
+  8,
   k8s__io__api__core__v1__volume_mount__field_descriptors,
   k8s__io__api__core__v1__volume_mount__field_indices_by_name,
   1,  k8s__io__api__core__v1__volume_mount__number_ranges,

@@ -86,6 +86,7 @@ typedef struct K8s__Io__Api__Core__V1__Event K8s__Io__Api__Core__V1__Event;
 typedef struct K8s__Io__Api__Core__V1__EventList K8s__Io__Api__Core__V1__EventList;
 typedef struct K8s__Io__Api__Core__V1__EventSeries K8s__Io__Api__Core__V1__EventSeries;
 typedef struct K8s__Io__Api__Core__V1__EventSource K8s__Io__Api__Core__V1__EventSource;
+typedef struct K8s__Io__Api__Core__V1__EvictionResponder K8s__Io__Api__Core__V1__EvictionResponder;
 typedef struct K8s__Io__Api__Core__V1__ExecAction K8s__Io__Api__Core__V1__ExecAction;
 typedef struct K8s__Io__Api__Core__V1__FCVolumeSource K8s__Io__Api__Core__V1__FCVolumeSource;
 typedef struct K8s__Io__Api__Core__V1__FileKeySelector K8s__Io__Api__Core__V1__FileKeySelector;
@@ -136,14 +137,16 @@ typedef struct K8s__Io__Api__Core__V1__NamespaceStatus K8s__Io__Api__Core__V1__N
 typedef struct K8s__Io__Api__Core__V1__Node K8s__Io__Api__Core__V1__Node;
 typedef struct K8s__Io__Api__Core__V1__NodeAddress K8s__Io__Api__Core__V1__NodeAddress;
 typedef struct K8s__Io__Api__Core__V1__NodeAffinity K8s__Io__Api__Core__V1__NodeAffinity;
+typedef struct K8s__Io__Api__Core__V1__NodeAllocatableMappedResources K8s__Io__Api__Core__V1__NodeAllocatableMappedResources;
+typedef struct K8s__Io__Api__Core__V1__NodeAllocatableOverheadResources K8s__Io__Api__Core__V1__NodeAllocatableOverheadResources;
 typedef struct K8s__Io__Api__Core__V1__NodeAllocatableResourceClaimStatus K8s__Io__Api__Core__V1__NodeAllocatableResourceClaimStatus;
-typedef struct K8s__Io__Api__Core__V1__NodeAllocatableResourceClaimStatus__ResourcesEntry K8s__Io__Api__Core__V1__NodeAllocatableResourceClaimStatus__ResourcesEntry;
 typedef struct K8s__Io__Api__Core__V1__NodeCondition K8s__Io__Api__Core__V1__NodeCondition;
 typedef struct K8s__Io__Api__Core__V1__NodeConfigSource K8s__Io__Api__Core__V1__NodeConfigSource;
 typedef struct K8s__Io__Api__Core__V1__NodeConfigStatus K8s__Io__Api__Core__V1__NodeConfigStatus;
 typedef struct K8s__Io__Api__Core__V1__NodeDaemonEndpoints K8s__Io__Api__Core__V1__NodeDaemonEndpoints;
 typedef struct K8s__Io__Api__Core__V1__NodeFeatures K8s__Io__Api__Core__V1__NodeFeatures;
 typedef struct K8s__Io__Api__Core__V1__NodeList K8s__Io__Api__Core__V1__NodeList;
+typedef struct K8s__Io__Api__Core__V1__NodePodPreemptionPolicy K8s__Io__Api__Core__V1__NodePodPreemptionPolicy;
 typedef struct K8s__Io__Api__Core__V1__NodeProxyOptions K8s__Io__Api__Core__V1__NodeProxyOptions;
 typedef struct K8s__Io__Api__Core__V1__NodeRuntimeHandler K8s__Io__Api__Core__V1__NodeRuntimeHandler;
 typedef struct K8s__Io__Api__Core__V1__NodeRuntimeHandlerFeatures K8s__Io__Api__Core__V1__NodeRuntimeHandlerFeatures;
@@ -205,10 +208,10 @@ typedef struct K8s__Io__Api__Core__V1__PodSpec__NodeSelectorEntry K8s__Io__Api__
 typedef struct K8s__Io__Api__Core__V1__PodSpec__OverheadEntry K8s__Io__Api__Core__V1__PodSpec__OverheadEntry;
 typedef struct K8s__Io__Api__Core__V1__PodStatus K8s__Io__Api__Core__V1__PodStatus;
 typedef struct K8s__Io__Api__Core__V1__PodStatus__AllocatedResourcesEntry K8s__Io__Api__Core__V1__PodStatus__AllocatedResourcesEntry;
-typedef struct K8s__Io__Api__Core__V1__PodStatusResult K8s__Io__Api__Core__V1__PodStatusResult;
 typedef struct K8s__Io__Api__Core__V1__PodTemplate K8s__Io__Api__Core__V1__PodTemplate;
 typedef struct K8s__Io__Api__Core__V1__PodTemplateList K8s__Io__Api__Core__V1__PodTemplateList;
 typedef struct K8s__Io__Api__Core__V1__PodTemplateSpec K8s__Io__Api__Core__V1__PodTemplateSpec;
+typedef struct K8s__Io__Api__Core__V1__PodVolumeHealth K8s__Io__Api__Core__V1__PodVolumeHealth;
 typedef struct K8s__Io__Api__Core__V1__PortStatus K8s__Io__Api__Core__V1__PortStatus;
 typedef struct K8s__Io__Api__Core__V1__PortworxVolumeSource K8s__Io__Api__Core__V1__PortworxVolumeSource;
 typedef struct K8s__Io__Api__Core__V1__Preconditions K8s__Io__Api__Core__V1__Preconditions;
@@ -283,6 +286,8 @@ typedef struct K8s__Io__Api__Core__V1__TypedLocalObjectReference K8s__Io__Api__C
 typedef struct K8s__Io__Api__Core__V1__TypedObjectReference K8s__Io__Api__Core__V1__TypedObjectReference;
 typedef struct K8s__Io__Api__Core__V1__Volume K8s__Io__Api__Core__V1__Volume;
 typedef struct K8s__Io__Api__Core__V1__VolumeDevice K8s__Io__Api__Core__V1__VolumeDevice;
+typedef struct K8s__Io__Api__Core__V1__VolumeHealthCondition K8s__Io__Api__Core__V1__VolumeHealthCondition;
+typedef struct K8s__Io__Api__Core__V1__VolumeHealthStatus K8s__Io__Api__Core__V1__VolumeHealthStatus;
 typedef struct K8s__Io__Api__Core__V1__VolumeMount K8s__Io__Api__Core__V1__VolumeMount;
 typedef struct K8s__Io__Api__Core__V1__VolumeMountStatus K8s__Io__Api__Core__V1__VolumeMountStatus;
 typedef struct K8s__Io__Api__Core__V1__VolumeNodeAffinity K8s__Io__Api__Core__V1__VolumeNodeAffinity;
@@ -833,10 +838,15 @@ struct  K8s__Io__Api__Core__V1__ClusterTrustBundleProjection
    */
   protobuf_c_boolean has_optional;
   protobuf_c_boolean optional;
+  /*
+   * The user ID that owns the file.
+   */
+  protobuf_c_boolean has_user;
+  int64_t user;
 };
 #define K8S__IO__API__CORE__V1__CLUSTER_TRUST_BUNDLE_PROJECTION__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&k8s__io__api__core__v1__cluster_trust_bundle_projection__descriptor) \
-    , NULL, NULL, NULL, NULL, 0, 0 }
+    , NULL, NULL, NULL, NULL, 0, 0, 0, 0 }
 
 
 /*
@@ -1114,10 +1124,15 @@ struct  K8s__Io__Api__Core__V1__ConfigMapVolumeSource
    */
   protobuf_c_boolean has_optional;
   protobuf_c_boolean optional;
+  /*
+   * The user ID that owns the files, unless one names its own.
+   */
+  protobuf_c_boolean has_defaultuser;
+  int64_t defaultuser;
 };
 #define K8S__IO__API__CORE__V1__CONFIG_MAP_VOLUME_SOURCE__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&k8s__io__api__core__v1__config_map_volume_source__descriptor) \
-    , NULL, 0,NULL, 0, 0, 0, 0 }
+    , NULL, 0,NULL, 0, 0, 0, 0, 0, 0 }
 
 
 /*
@@ -1657,10 +1672,15 @@ struct  K8s__Io__Api__Core__V1__DownwardAPIVolumeFile
    */
   protobuf_c_boolean has_mode;
   int32_t mode;
+  /*
+   * The user ID that owns the file.
+   */
+  protobuf_c_boolean has_user;
+  int64_t user;
 };
 #define K8S__IO__API__CORE__V1__DOWNWARD_APIVOLUME_FILE__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&k8s__io__api__core__v1__downward_apivolume_file__descriptor) \
-    , NULL, NULL, NULL, 0, 0 }
+    , NULL, NULL, NULL, 0, 0, 0, 0 }
 
 
 /*
@@ -1680,10 +1700,15 @@ struct  K8s__Io__Api__Core__V1__DownwardAPIVolumeSource
    */
   protobuf_c_boolean has_defaultmode;
   int32_t defaultmode;
+  /*
+   * The user ID that owns the files, unless one names its own.
+   */
+  protobuf_c_boolean has_defaultuser;
+  int64_t defaultuser;
 };
 #define K8S__IO__API__CORE__V1__DOWNWARD_APIVOLUME_SOURCE__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&k8s__io__api__core__v1__downward_apivolume_source__descriptor) \
-    , 0,NULL, 0, 0 }
+    , 0,NULL, 0, 0, 0, 0 }
 
 
 /*
@@ -1701,10 +1726,15 @@ struct  K8s__Io__Api__Core__V1__EmptyDirVolumeSource
    * How much it may hold. Beyond that the pod is evicted. No limit by default.
    */
   K8s__Io__Apimachinery__Pkg__Api__Resource__Quantity *sizelimit;
+  /*
+   * The permission bits of the directory.
+   */
+  protobuf_c_boolean has_mode;
+  int32_t mode;
 };
 #define K8S__IO__API__CORE__V1__EMPTY_DIR_VOLUME_SOURCE__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&k8s__io__api__core__v1__empty_dir_volume_source__descriptor) \
-    , NULL, NULL }
+    , NULL, NULL, 0, 0 }
 
 
 /*
@@ -2214,6 +2244,27 @@ struct  K8s__Io__Api__Core__V1__EventSource
 
 
 /*
+ * A controller that takes part when a pod's eviction is requested.
+ */
+struct  K8s__Io__Api__Core__V1__EvictionResponder
+{
+  ProtobufCMessage base;
+  /*
+   * The controller's name, with a domain as its prefix.
+   */
+  char *name;
+  /*
+   * Its rank among the pod's responders.
+   */
+  protobuf_c_boolean has_priority;
+  int32_t priority;
+};
+#define K8S__IO__API__CORE__V1__EVICTION_RESPONDER__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&k8s__io__api__core__v1__eviction_responder__descriptor) \
+    , NULL, 0, 0 }
+
+
+/*
  * A command to run in the container. It succeeds with exit status 0.
  */
 struct  K8s__Io__Api__Core__V1__ExecAction
@@ -2454,10 +2505,14 @@ struct  K8s__Io__Api__Core__V1__GRPCAction
    * The service to ask about. Empty, the default, is the server as a whole.
    */
   char *service;
+  /*
+   * Plaintext or TLS.
+   */
+  char *mode;
 };
 #define K8S__IO__API__CORE__V1__GRPCACTION__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&k8s__io__api__core__v1__grpcaction__descriptor) \
-    , 0, 0, NULL }
+    , 0, 0, NULL, NULL }
 
 
 /*
@@ -2565,10 +2620,14 @@ struct  K8s__Io__Api__Core__V1__HTTPGetAction
    */
   size_t n_httpheaders;
   K8s__Io__Api__Core__V1__HTTPHeader **httpheaders;
+  /*
+   * HTTP1, or HTTP2 without TLS.
+   */
+  char *protocol;
 };
 #define K8S__IO__API__CORE__V1__HTTPGET_ACTION__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&k8s__io__api__core__v1__httpget_action__descriptor) \
-    , NULL, NULL, NULL, NULL, 0,NULL }
+    , NULL, NULL, NULL, NULL, 0,NULL, NULL }
 
 
 /*
@@ -2829,10 +2888,15 @@ struct  K8s__Io__Api__Core__V1__KeyToPath
    */
   protobuf_c_boolean has_mode;
   int32_t mode;
+  /*
+   * The user ID that owns the file.
+   */
+  protobuf_c_boolean has_user;
+  int64_t user;
 };
 #define K8S__IO__API__CORE__V1__KEY_TO_PATH__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&k8s__io__api__core__v1__key_to_path__descriptor) \
-    , NULL, NULL, 0, 0 }
+    , NULL, NULL, 0, 0, 0, 0 }
 
 
 /*
@@ -3393,15 +3457,48 @@ struct  K8s__Io__Api__Core__V1__NodeAffinity
     , NULL, 0,NULL }
 
 
-struct  K8s__Io__Api__Core__V1__NodeAllocatableResourceClaimStatus__ResourcesEntry
+/*
+ * An amount of a node's resource that devices stand for.
+ */
+struct  K8s__Io__Api__Core__V1__NodeAllocatableMappedResources
 {
   ProtobufCMessage base;
-  char *key;
-  K8s__Io__Apimachinery__Pkg__Api__Resource__Quantity *value;
+  /*
+   * The resource, such as cpu.
+   */
+  char *name;
+  /*
+   * The amount.
+   */
+  K8s__Io__Apimachinery__Pkg__Api__Resource__Quantity *quantity;
 };
-#define K8S__IO__API__CORE__V1__NODE_ALLOCATABLE_RESOURCE_CLAIM_STATUS__RESOURCES_ENTRY__INIT \
- { PROTOBUF_C_MESSAGE_INIT (&k8s__io__api__core__v1__node_allocatable_resource_claim_status__resources_entry__descriptor) \
+#define K8S__IO__API__CORE__V1__NODE_ALLOCATABLE_MAPPED_RESOURCES__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&k8s__io__api__core__v1__node_allocatable_mapped_resources__descriptor) \
     , NULL, NULL }
+
+
+/*
+ * An amount of a node's resource that using devices costs.
+ */
+struct  K8s__Io__Api__Core__V1__NodeAllocatableOverheadResources
+{
+  ProtobufCMessage base;
+  /*
+   * The resource, such as memory.
+   */
+  char *name;
+  /*
+   * The amount for the pod.
+   */
+  K8s__Io__Apimachinery__Pkg__Api__Resource__Quantity *perpod;
+  /*
+   * The amount for each container that uses the claim.
+   */
+  K8s__Io__Apimachinery__Pkg__Api__Resource__Quantity *percontainer;
+};
+#define K8S__IO__API__CORE__V1__NODE_ALLOCATABLE_OVERHEAD_RESOURCES__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&k8s__io__api__core__v1__node_allocatable_overhead_resources__descriptor) \
+    , NULL, NULL, NULL }
 
 
 /*
@@ -3420,14 +3517,19 @@ struct  K8s__Io__Api__Core__V1__NodeAllocatableResourceClaimStatus
   size_t n_containers;
   char **containers;
   /*
-   * The amounts, by resource.
+   * The node's resources that the claim's devices stand for.
    */
-  size_t n_resources;
-  K8s__Io__Api__Core__V1__NodeAllocatableResourceClaimStatus__ResourcesEntry **resources;
+  size_t n_mapping;
+  K8s__Io__Api__Core__V1__NodeAllocatableMappedResources **mapping;
+  /*
+   * The node's resources that using the claim's devices costs.
+   */
+  size_t n_overhead;
+  K8s__Io__Api__Core__V1__NodeAllocatableOverheadResources **overhead;
 };
 #define K8S__IO__API__CORE__V1__NODE_ALLOCATABLE_RESOURCE_CLAIM_STATUS__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&k8s__io__api__core__v1__node_allocatable_resource_claim_status__descriptor) \
-    , NULL, 0,NULL, 0,NULL }
+    , NULL, 0,NULL, 0,NULL, 0,NULL }
 
 
 /*
@@ -3562,6 +3664,23 @@ struct  K8s__Io__Api__Core__V1__NodeList
 #define K8S__IO__API__CORE__V1__NODE_LIST__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&k8s__io__api__core__v1__node_list__descriptor) \
     , NULL, 0,NULL }
+
+
+/*
+ * Limits on preempting a node's pods.
+ */
+struct  K8s__Io__Api__Core__V1__NodePodPreemptionPolicy
+{
+  ProtobufCMessage base;
+  /*
+   * The names of those who object to preemption for the sake of a resize.
+   */
+  size_t n_disableresizepreemption;
+  char **disableresizepreemption;
+};
+#define K8S__IO__API__CORE__V1__NODE_POD_PREEMPTION_POLICY__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&k8s__io__api__core__v1__node_pod_preemption_policy__descriptor) \
+    , 0,NULL }
 
 
 /*
@@ -3723,10 +3842,14 @@ struct  K8s__Io__Api__Core__V1__NodeSpec
    */
   size_t n_podcidrs;
   char **podcidrs;
+  /*
+   * Limits on preempting the node's pods.
+   */
+  K8s__Io__Api__Core__V1__NodePodPreemptionPolicy *podpreemptionpolicy;
 };
 #define K8S__IO__API__CORE__V1__NODE_SPEC__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&k8s__io__api__core__v1__node_spec__descriptor) \
-    , NULL, NULL, NULL, 0, 0, 0,NULL, NULL, 0,NULL }
+    , NULL, NULL, NULL, 0, 0, 0,NULL, NULL, 0,NULL, NULL }
 
 
 struct  K8s__Io__Api__Core__V1__NodeStatus__CapacityEntry
@@ -3895,10 +4018,15 @@ struct  K8s__Io__Api__Core__V1__NodeSystemInfo
    * The node's swap space.
    */
   K8s__Io__Api__Core__V1__NodeSwapStatus *swap;
+  /*
+   * Whether the kubelet runs in a user namespace.
+   */
+  protobuf_c_boolean has_runninginusernamespace;
+  protobuf_c_boolean runninginusernamespace;
 };
 #define K8S__IO__API__CORE__V1__NODE_SYSTEM_INFO__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&k8s__io__api__core__v1__node_system_info__descriptor) \
-    , NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL }
+    , NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, 0, 0 }
 
 
 /*
@@ -4192,10 +4320,14 @@ struct  K8s__Io__Api__Core__V1__PersistentVolumeClaimStatus
    * How a change of the attributes goes.
    */
   K8s__Io__Api__Core__V1__ModifyVolumeStatus *modifyvolumestatus;
+  /*
+   * The health of the volume.
+   */
+  K8s__Io__Api__Core__V1__VolumeHealthStatus *healthstatus;
 };
 #define K8S__IO__API__CORE__V1__PERSISTENT_VOLUME_CLAIM_STATUS__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&k8s__io__api__core__v1__persistent_volume_claim_status__descriptor) \
-    , NULL, 0,NULL, 0,NULL, 0,NULL, 0,NULL, 0,NULL, NULL, NULL }
+    , NULL, 0,NULL, 0,NULL, 0,NULL, 0,NULL, 0,NULL, NULL, NULL, NULL }
 
 
 /*
@@ -4666,10 +4798,15 @@ struct  K8s__Io__Api__Core__V1__PodCertificateProjection
    */
   size_t n_userannotations;
   K8s__Io__Api__Core__V1__PodCertificateProjection__UserAnnotationsEntry **userannotations;
+  /*
+   * The user ID that owns the files.
+   */
+  protobuf_c_boolean has_user;
+  int64_t user;
 };
 #define K8S__IO__API__CORE__V1__POD_CERTIFICATE_PROJECTION__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&k8s__io__api__core__v1__pod_certificate_projection__descriptor) \
-    , NULL, NULL, 0, 0, NULL, NULL, NULL, 0,NULL }
+    , NULL, NULL, 0, 0, NULL, NULL, NULL, 0,NULL, 0, 0 }
 
 
 /*
@@ -5331,10 +5468,15 @@ struct  K8s__Io__Api__Core__V1__PodSpec
    * The group of pods with which this one is scheduled.
    */
   K8s__Io__Api__Core__V1__PodSchedulingGroup *schedulinggroup;
+  /*
+   * The controllers that take part when the pod's eviction is requested.
+   */
+  size_t n_evictionresponders;
+  K8s__Io__Api__Core__V1__EvictionResponder **evictionresponders;
 };
 #define K8S__IO__API__CORE__V1__POD_SPEC__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&k8s__io__api__core__v1__pod_spec__descriptor) \
-    , 0,NULL, 0,NULL, NULL, 0, 0, 0, 0, NULL, 0,NULL, NULL, NULL, NULL, 0, 0, 0, 0, 0, 0, NULL, 0,NULL, NULL, NULL, NULL, NULL, 0,NULL, 0, 0, 0,NULL, 0,NULL, NULL, 0, 0, NULL, 0, 0, 0,NULL, NULL, 0, 0, NULL, 0,NULL, 0,NULL, 0,NULL, 0, 0, NULL, 0, 0, 0,NULL, 0,NULL, NULL, NULL, NULL }
+    , 0,NULL, 0,NULL, NULL, 0, 0, 0, 0, NULL, 0,NULL, NULL, NULL, NULL, 0, 0, 0, 0, 0, 0, NULL, 0,NULL, NULL, NULL, NULL, NULL, 0,NULL, 0, 0, 0,NULL, 0,NULL, NULL, 0, 0, NULL, 0, 0, 0,NULL, NULL, 0, 0, NULL, 0,NULL, 0,NULL, 0,NULL, 0, 0, NULL, 0, 0, 0,NULL, 0,NULL, NULL, NULL, NULL, 0,NULL }
 
 
 struct  K8s__Io__Api__Core__V1__PodStatus__AllocatedResourcesEntry
@@ -5449,27 +5591,15 @@ struct  K8s__Io__Api__Core__V1__PodStatus
    */
   size_t n_nodeallocatableresourceclaimstatuses;
   K8s__Io__Api__Core__V1__NodeAllocatableResourceClaimStatus **nodeallocatableresourceclaimstatuses;
+  /*
+   * The health of the pod's volumes.
+   */
+  size_t n_volumehealth;
+  K8s__Io__Api__Core__V1__PodVolumeHealth **volumehealth;
 };
 #define K8S__IO__API__CORE__V1__POD_STATUS__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&k8s__io__api__core__v1__pod_status__descriptor) \
-    , NULL, 0,NULL, NULL, NULL, NULL, NULL, NULL, 0,NULL, NULL, 0,NULL, NULL, 0,NULL, 0,NULL, NULL, 0,NULL, 0,NULL, 0, 0, NULL, 0,NULL, NULL, 0,NULL }
-
-
-struct  K8s__Io__Api__Core__V1__PodStatusResult
-{
-  ProtobufCMessage base;
-  /*
-   * The object's name, namespace, labels, annotations and what the server keeps about it.
-   */
-  K8s__Io__Apimachinery__Pkg__Apis__Meta__V1__ObjectMeta *metadata;
-  /*
-   * The state that was last observed. It is written by controllers; users only read it.
-   */
-  K8s__Io__Api__Core__V1__PodStatus *status;
-};
-#define K8S__IO__API__CORE__V1__POD_STATUS_RESULT__INIT \
- { PROTOBUF_C_MESSAGE_INIT (&k8s__io__api__core__v1__pod_status_result__descriptor) \
-    , NULL, NULL }
+    , NULL, 0,NULL, NULL, NULL, NULL, NULL, NULL, 0,NULL, NULL, 0,NULL, NULL, 0,NULL, 0,NULL, NULL, 0,NULL, 0,NULL, 0, 0, NULL, 0,NULL, NULL, 0,NULL, 0,NULL }
 
 
 /*
@@ -5531,6 +5661,31 @@ struct  K8s__Io__Api__Core__V1__PodTemplateSpec
 #define K8S__IO__API__CORE__V1__POD_TEMPLATE_SPEC__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&k8s__io__api__core__v1__pod_template_spec__descriptor) \
     , NULL, NULL }
+
+
+/*
+ * The health of one of a pod's volumes, as its node sees it.
+ */
+struct  K8s__Io__Api__Core__V1__PodVolumeHealth
+{
+  ProtobufCMessage base;
+  /*
+   * The name of the volume in the pod's spec.
+   */
+  char *name;
+  /*
+   * The problems. A healthy volume has none.
+   */
+  size_t n_healthconditions;
+  K8s__Io__Api__Core__V1__VolumeHealthCondition **healthconditions;
+  /*
+   * When the problems last changed.
+   */
+  K8s__Io__Apimachinery__Pkg__Apis__Meta__V1__Time *lasttransitiontime;
+};
+#define K8S__IO__API__CORE__V1__POD_VOLUME_HEALTH__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&k8s__io__api__core__v1__pod_volume_health__descriptor) \
+    , NULL, 0,NULL, NULL }
 
 
 /*
@@ -5719,10 +5874,15 @@ struct  K8s__Io__Api__Core__V1__ProjectedVolumeSource
    */
   protobuf_c_boolean has_defaultmode;
   int32_t defaultmode;
+  /*
+   * The user ID that owns the files, unless one names its own.
+   */
+  protobuf_c_boolean has_defaultuser;
+  int64_t defaultuser;
 };
 #define K8S__IO__API__CORE__V1__PROJECTED_VOLUME_SOURCE__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&k8s__io__api__core__v1__projected_volume_source__descriptor) \
-    , 0,NULL, 0, 0 }
+    , 0,NULL, 0, 0, 0, 0 }
 
 
 /*
@@ -6696,10 +6856,15 @@ struct  K8s__Io__Api__Core__V1__SecretVolumeSource
    */
   protobuf_c_boolean has_optional;
   protobuf_c_boolean optional;
+  /*
+   * The user ID that owns the files, unless one names its own.
+   */
+  protobuf_c_boolean has_defaultuser;
+  int64_t defaultuser;
 };
 #define K8S__IO__API__CORE__V1__SECRET_VOLUME_SOURCE__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&k8s__io__api__core__v1__secret_volume_source__descriptor) \
-    , NULL, 0,NULL, 0, 0, 0, 0 }
+    , NULL, 0,NULL, 0, 0, 0, 0, 0, 0 }
 
 
 /*
@@ -6875,10 +7040,15 @@ struct  K8s__Io__Api__Core__V1__ServiceAccountTokenProjection
    * The file, relative to the volume.
    */
   char *path;
+  /*
+   * The user ID that owns the file.
+   */
+  protobuf_c_boolean has_user;
+  int64_t user;
 };
 #define K8S__IO__API__CORE__V1__SERVICE_ACCOUNT_TOKEN_PROJECTION__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&k8s__io__api__core__v1__service_account_token_projection__descriptor) \
-    , NULL, 0, 0, NULL }
+    , NULL, 0, 0, NULL, 0, 0 }
 
 
 /*
@@ -7475,6 +7645,51 @@ struct  K8s__Io__Api__Core__V1__VolumeDevice
 
 
 /*
+ * A problem of a volume that its CSI driver reports.
+ */
+struct  K8s__Io__Api__Core__V1__VolumeHealthCondition
+{
+  ProtobufCMessage base;
+  /*
+   * Inaccessible, DataLoss or Degraded.
+   */
+  char *status;
+  /*
+   * One word in CamelCase, for programs, on the problem.
+   */
+  char *reason;
+  /*
+   * A sentence, for people, on the problem.
+   */
+  char *message;
+};
+#define K8S__IO__API__CORE__V1__VOLUME_HEALTH_CONDITION__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&k8s__io__api__core__v1__volume_health_condition__descriptor) \
+    , NULL, NULL, NULL }
+
+
+/*
+ * The health of a claim's volume, as the driver's controller sees it.
+ */
+struct  K8s__Io__Api__Core__V1__VolumeHealthStatus
+{
+  ProtobufCMessage base;
+  /*
+   * The problems. A healthy volume has none.
+   */
+  size_t n_healthconditions;
+  K8s__Io__Api__Core__V1__VolumeHealthCondition **healthconditions;
+  /*
+   * When the problems last changed.
+   */
+  K8s__Io__Apimachinery__Pkg__Apis__Meta__V1__Time *lasttransitiontime;
+};
+#define K8S__IO__API__CORE__V1__VOLUME_HEALTH_STATUS__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&k8s__io__api__core__v1__volume_health_status__descriptor) \
+    , 0,NULL, NULL }
+
+
+/*
  * A volume in a container's file system.
  */
 struct  K8s__Io__Api__Core__V1__VolumeMount
@@ -7510,10 +7725,15 @@ struct  K8s__Io__Api__Core__V1__VolumeMount
    * Makes mounts below read-only too: Disabled, the default, IfPossible or Enabled. Needs readOnly.
    */
   char *recursivereadonly;
+  /*
+   * Options of the mount, out of noexec, nodev and nosuid.
+   */
+  size_t n_bindmountoptions;
+  char **bindmountoptions;
 };
 #define K8S__IO__API__CORE__V1__VOLUME_MOUNT__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&k8s__io__api__core__v1__volume_mount__descriptor) \
-    , NULL, 0, 0, NULL, NULL, NULL, NULL, NULL }
+    , NULL, 0, 0, NULL, NULL, NULL, NULL, NULL, 0,NULL }
 
 
 /*
@@ -9046,6 +9266,25 @@ K8s__Io__Api__Core__V1__EventSource *
 void   k8s__io__api__core__v1__event_source__free_unpacked
                      (K8s__Io__Api__Core__V1__EventSource *message,
                       ProtobufCAllocator *allocator);
+/* K8s__Io__Api__Core__V1__EvictionResponder methods */
+void   k8s__io__api__core__v1__eviction_responder__init
+                     (K8s__Io__Api__Core__V1__EvictionResponder         *message);
+size_t k8s__io__api__core__v1__eviction_responder__get_packed_size
+                     (const K8s__Io__Api__Core__V1__EvictionResponder   *message);
+size_t k8s__io__api__core__v1__eviction_responder__pack
+                     (const K8s__Io__Api__Core__V1__EvictionResponder   *message,
+                      uint8_t             *out);
+size_t k8s__io__api__core__v1__eviction_responder__pack_to_buffer
+                     (const K8s__Io__Api__Core__V1__EvictionResponder   *message,
+                      ProtobufCBuffer     *buffer);
+K8s__Io__Api__Core__V1__EvictionResponder *
+       k8s__io__api__core__v1__eviction_responder__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data);
+void   k8s__io__api__core__v1__eviction_responder__free_unpacked
+                     (K8s__Io__Api__Core__V1__EvictionResponder *message,
+                      ProtobufCAllocator *allocator);
 /* K8s__Io__Api__Core__V1__ExecAction methods */
 void   k8s__io__api__core__v1__exec_action__init
                      (K8s__Io__Api__Core__V1__ExecAction         *message);
@@ -9884,9 +10123,44 @@ K8s__Io__Api__Core__V1__NodeAffinity *
 void   k8s__io__api__core__v1__node_affinity__free_unpacked
                      (K8s__Io__Api__Core__V1__NodeAffinity *message,
                       ProtobufCAllocator *allocator);
-/* K8s__Io__Api__Core__V1__NodeAllocatableResourceClaimStatus__ResourcesEntry methods */
-void   k8s__io__api__core__v1__node_allocatable_resource_claim_status__resources_entry__init
-                     (K8s__Io__Api__Core__V1__NodeAllocatableResourceClaimStatus__ResourcesEntry         *message);
+/* K8s__Io__Api__Core__V1__NodeAllocatableMappedResources methods */
+void   k8s__io__api__core__v1__node_allocatable_mapped_resources__init
+                     (K8s__Io__Api__Core__V1__NodeAllocatableMappedResources         *message);
+size_t k8s__io__api__core__v1__node_allocatable_mapped_resources__get_packed_size
+                     (const K8s__Io__Api__Core__V1__NodeAllocatableMappedResources   *message);
+size_t k8s__io__api__core__v1__node_allocatable_mapped_resources__pack
+                     (const K8s__Io__Api__Core__V1__NodeAllocatableMappedResources   *message,
+                      uint8_t             *out);
+size_t k8s__io__api__core__v1__node_allocatable_mapped_resources__pack_to_buffer
+                     (const K8s__Io__Api__Core__V1__NodeAllocatableMappedResources   *message,
+                      ProtobufCBuffer     *buffer);
+K8s__Io__Api__Core__V1__NodeAllocatableMappedResources *
+       k8s__io__api__core__v1__node_allocatable_mapped_resources__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data);
+void   k8s__io__api__core__v1__node_allocatable_mapped_resources__free_unpacked
+                     (K8s__Io__Api__Core__V1__NodeAllocatableMappedResources *message,
+                      ProtobufCAllocator *allocator);
+/* K8s__Io__Api__Core__V1__NodeAllocatableOverheadResources methods */
+void   k8s__io__api__core__v1__node_allocatable_overhead_resources__init
+                     (K8s__Io__Api__Core__V1__NodeAllocatableOverheadResources         *message);
+size_t k8s__io__api__core__v1__node_allocatable_overhead_resources__get_packed_size
+                     (const K8s__Io__Api__Core__V1__NodeAllocatableOverheadResources   *message);
+size_t k8s__io__api__core__v1__node_allocatable_overhead_resources__pack
+                     (const K8s__Io__Api__Core__V1__NodeAllocatableOverheadResources   *message,
+                      uint8_t             *out);
+size_t k8s__io__api__core__v1__node_allocatable_overhead_resources__pack_to_buffer
+                     (const K8s__Io__Api__Core__V1__NodeAllocatableOverheadResources   *message,
+                      ProtobufCBuffer     *buffer);
+K8s__Io__Api__Core__V1__NodeAllocatableOverheadResources *
+       k8s__io__api__core__v1__node_allocatable_overhead_resources__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data);
+void   k8s__io__api__core__v1__node_allocatable_overhead_resources__free_unpacked
+                     (K8s__Io__Api__Core__V1__NodeAllocatableOverheadResources *message,
+                      ProtobufCAllocator *allocator);
 /* K8s__Io__Api__Core__V1__NodeAllocatableResourceClaimStatus methods */
 void   k8s__io__api__core__v1__node_allocatable_resource_claim_status__init
                      (K8s__Io__Api__Core__V1__NodeAllocatableResourceClaimStatus         *message);
@@ -10019,6 +10293,25 @@ K8s__Io__Api__Core__V1__NodeList *
                       const uint8_t       *data);
 void   k8s__io__api__core__v1__node_list__free_unpacked
                      (K8s__Io__Api__Core__V1__NodeList *message,
+                      ProtobufCAllocator *allocator);
+/* K8s__Io__Api__Core__V1__NodePodPreemptionPolicy methods */
+void   k8s__io__api__core__v1__node_pod_preemption_policy__init
+                     (K8s__Io__Api__Core__V1__NodePodPreemptionPolicy         *message);
+size_t k8s__io__api__core__v1__node_pod_preemption_policy__get_packed_size
+                     (const K8s__Io__Api__Core__V1__NodePodPreemptionPolicy   *message);
+size_t k8s__io__api__core__v1__node_pod_preemption_policy__pack
+                     (const K8s__Io__Api__Core__V1__NodePodPreemptionPolicy   *message,
+                      uint8_t             *out);
+size_t k8s__io__api__core__v1__node_pod_preemption_policy__pack_to_buffer
+                     (const K8s__Io__Api__Core__V1__NodePodPreemptionPolicy   *message,
+                      ProtobufCBuffer     *buffer);
+K8s__Io__Api__Core__V1__NodePodPreemptionPolicy *
+       k8s__io__api__core__v1__node_pod_preemption_policy__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data);
+void   k8s__io__api__core__v1__node_pod_preemption_policy__free_unpacked
+                     (K8s__Io__Api__Core__V1__NodePodPreemptionPolicy *message,
                       ProtobufCAllocator *allocator);
 /* K8s__Io__Api__Core__V1__NodeProxyOptions methods */
 void   k8s__io__api__core__v1__node_proxy_options__init
@@ -11019,25 +11312,6 @@ K8s__Io__Api__Core__V1__PodStatus *
 void   k8s__io__api__core__v1__pod_status__free_unpacked
                      (K8s__Io__Api__Core__V1__PodStatus *message,
                       ProtobufCAllocator *allocator);
-/* K8s__Io__Api__Core__V1__PodStatusResult methods */
-void   k8s__io__api__core__v1__pod_status_result__init
-                     (K8s__Io__Api__Core__V1__PodStatusResult         *message);
-size_t k8s__io__api__core__v1__pod_status_result__get_packed_size
-                     (const K8s__Io__Api__Core__V1__PodStatusResult   *message);
-size_t k8s__io__api__core__v1__pod_status_result__pack
-                     (const K8s__Io__Api__Core__V1__PodStatusResult   *message,
-                      uint8_t             *out);
-size_t k8s__io__api__core__v1__pod_status_result__pack_to_buffer
-                     (const K8s__Io__Api__Core__V1__PodStatusResult   *message,
-                      ProtobufCBuffer     *buffer);
-K8s__Io__Api__Core__V1__PodStatusResult *
-       k8s__io__api__core__v1__pod_status_result__unpack
-                     (ProtobufCAllocator  *allocator,
-                      size_t               len,
-                      const uint8_t       *data);
-void   k8s__io__api__core__v1__pod_status_result__free_unpacked
-                     (K8s__Io__Api__Core__V1__PodStatusResult *message,
-                      ProtobufCAllocator *allocator);
 /* K8s__Io__Api__Core__V1__PodTemplate methods */
 void   k8s__io__api__core__v1__pod_template__init
                      (K8s__Io__Api__Core__V1__PodTemplate         *message);
@@ -11094,6 +11368,25 @@ K8s__Io__Api__Core__V1__PodTemplateSpec *
                       const uint8_t       *data);
 void   k8s__io__api__core__v1__pod_template_spec__free_unpacked
                      (K8s__Io__Api__Core__V1__PodTemplateSpec *message,
+                      ProtobufCAllocator *allocator);
+/* K8s__Io__Api__Core__V1__PodVolumeHealth methods */
+void   k8s__io__api__core__v1__pod_volume_health__init
+                     (K8s__Io__Api__Core__V1__PodVolumeHealth         *message);
+size_t k8s__io__api__core__v1__pod_volume_health__get_packed_size
+                     (const K8s__Io__Api__Core__V1__PodVolumeHealth   *message);
+size_t k8s__io__api__core__v1__pod_volume_health__pack
+                     (const K8s__Io__Api__Core__V1__PodVolumeHealth   *message,
+                      uint8_t             *out);
+size_t k8s__io__api__core__v1__pod_volume_health__pack_to_buffer
+                     (const K8s__Io__Api__Core__V1__PodVolumeHealth   *message,
+                      ProtobufCBuffer     *buffer);
+K8s__Io__Api__Core__V1__PodVolumeHealth *
+       k8s__io__api__core__v1__pod_volume_health__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data);
+void   k8s__io__api__core__v1__pod_volume_health__free_unpacked
+                     (K8s__Io__Api__Core__V1__PodVolumeHealth *message,
                       ProtobufCAllocator *allocator);
 /* K8s__Io__Api__Core__V1__PortStatus methods */
 void   k8s__io__api__core__v1__port_status__init
@@ -12357,6 +12650,44 @@ K8s__Io__Api__Core__V1__VolumeDevice *
 void   k8s__io__api__core__v1__volume_device__free_unpacked
                      (K8s__Io__Api__Core__V1__VolumeDevice *message,
                       ProtobufCAllocator *allocator);
+/* K8s__Io__Api__Core__V1__VolumeHealthCondition methods */
+void   k8s__io__api__core__v1__volume_health_condition__init
+                     (K8s__Io__Api__Core__V1__VolumeHealthCondition         *message);
+size_t k8s__io__api__core__v1__volume_health_condition__get_packed_size
+                     (const K8s__Io__Api__Core__V1__VolumeHealthCondition   *message);
+size_t k8s__io__api__core__v1__volume_health_condition__pack
+                     (const K8s__Io__Api__Core__V1__VolumeHealthCondition   *message,
+                      uint8_t             *out);
+size_t k8s__io__api__core__v1__volume_health_condition__pack_to_buffer
+                     (const K8s__Io__Api__Core__V1__VolumeHealthCondition   *message,
+                      ProtobufCBuffer     *buffer);
+K8s__Io__Api__Core__V1__VolumeHealthCondition *
+       k8s__io__api__core__v1__volume_health_condition__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data);
+void   k8s__io__api__core__v1__volume_health_condition__free_unpacked
+                     (K8s__Io__Api__Core__V1__VolumeHealthCondition *message,
+                      ProtobufCAllocator *allocator);
+/* K8s__Io__Api__Core__V1__VolumeHealthStatus methods */
+void   k8s__io__api__core__v1__volume_health_status__init
+                     (K8s__Io__Api__Core__V1__VolumeHealthStatus         *message);
+size_t k8s__io__api__core__v1__volume_health_status__get_packed_size
+                     (const K8s__Io__Api__Core__V1__VolumeHealthStatus   *message);
+size_t k8s__io__api__core__v1__volume_health_status__pack
+                     (const K8s__Io__Api__Core__V1__VolumeHealthStatus   *message,
+                      uint8_t             *out);
+size_t k8s__io__api__core__v1__volume_health_status__pack_to_buffer
+                     (const K8s__Io__Api__Core__V1__VolumeHealthStatus   *message,
+                      ProtobufCBuffer     *buffer);
+K8s__Io__Api__Core__V1__VolumeHealthStatus *
+       k8s__io__api__core__v1__volume_health_status__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data);
+void   k8s__io__api__core__v1__volume_health_status__free_unpacked
+                     (K8s__Io__Api__Core__V1__VolumeHealthStatus *message,
+                      ProtobufCAllocator *allocator);
 /* K8s__Io__Api__Core__V1__VolumeMount methods */
 void   k8s__io__api__core__v1__volume_mount__init
                      (K8s__Io__Api__Core__V1__VolumeMount         *message);
@@ -12753,6 +13084,9 @@ typedef void (*K8s__Io__Api__Core__V1__EventSeries_Closure)
 typedef void (*K8s__Io__Api__Core__V1__EventSource_Closure)
                  (const K8s__Io__Api__Core__V1__EventSource *message,
                   void *closure_data);
+typedef void (*K8s__Io__Api__Core__V1__EvictionResponder_Closure)
+                 (const K8s__Io__Api__Core__V1__EvictionResponder *message,
+                  void *closure_data);
 typedef void (*K8s__Io__Api__Core__V1__ExecAction_Closure)
                  (const K8s__Io__Api__Core__V1__ExecAction *message,
                   void *closure_data);
@@ -12903,8 +13237,11 @@ typedef void (*K8s__Io__Api__Core__V1__NodeAddress_Closure)
 typedef void (*K8s__Io__Api__Core__V1__NodeAffinity_Closure)
                  (const K8s__Io__Api__Core__V1__NodeAffinity *message,
                   void *closure_data);
-typedef void (*K8s__Io__Api__Core__V1__NodeAllocatableResourceClaimStatus__ResourcesEntry_Closure)
-                 (const K8s__Io__Api__Core__V1__NodeAllocatableResourceClaimStatus__ResourcesEntry *message,
+typedef void (*K8s__Io__Api__Core__V1__NodeAllocatableMappedResources_Closure)
+                 (const K8s__Io__Api__Core__V1__NodeAllocatableMappedResources *message,
+                  void *closure_data);
+typedef void (*K8s__Io__Api__Core__V1__NodeAllocatableOverheadResources_Closure)
+                 (const K8s__Io__Api__Core__V1__NodeAllocatableOverheadResources *message,
                   void *closure_data);
 typedef void (*K8s__Io__Api__Core__V1__NodeAllocatableResourceClaimStatus_Closure)
                  (const K8s__Io__Api__Core__V1__NodeAllocatableResourceClaimStatus *message,
@@ -12926,6 +13263,9 @@ typedef void (*K8s__Io__Api__Core__V1__NodeFeatures_Closure)
                   void *closure_data);
 typedef void (*K8s__Io__Api__Core__V1__NodeList_Closure)
                  (const K8s__Io__Api__Core__V1__NodeList *message,
+                  void *closure_data);
+typedef void (*K8s__Io__Api__Core__V1__NodePodPreemptionPolicy_Closure)
+                 (const K8s__Io__Api__Core__V1__NodePodPreemptionPolicy *message,
                   void *closure_data);
 typedef void (*K8s__Io__Api__Core__V1__NodeProxyOptions_Closure)
                  (const K8s__Io__Api__Core__V1__NodeProxyOptions *message,
@@ -13110,9 +13450,6 @@ typedef void (*K8s__Io__Api__Core__V1__PodStatus__AllocatedResourcesEntry_Closur
 typedef void (*K8s__Io__Api__Core__V1__PodStatus_Closure)
                  (const K8s__Io__Api__Core__V1__PodStatus *message,
                   void *closure_data);
-typedef void (*K8s__Io__Api__Core__V1__PodStatusResult_Closure)
-                 (const K8s__Io__Api__Core__V1__PodStatusResult *message,
-                  void *closure_data);
 typedef void (*K8s__Io__Api__Core__V1__PodTemplate_Closure)
                  (const K8s__Io__Api__Core__V1__PodTemplate *message,
                   void *closure_data);
@@ -13121,6 +13458,9 @@ typedef void (*K8s__Io__Api__Core__V1__PodTemplateList_Closure)
                   void *closure_data);
 typedef void (*K8s__Io__Api__Core__V1__PodTemplateSpec_Closure)
                  (const K8s__Io__Api__Core__V1__PodTemplateSpec *message,
+                  void *closure_data);
+typedef void (*K8s__Io__Api__Core__V1__PodVolumeHealth_Closure)
+                 (const K8s__Io__Api__Core__V1__PodVolumeHealth *message,
                   void *closure_data);
 typedef void (*K8s__Io__Api__Core__V1__PortStatus_Closure)
                  (const K8s__Io__Api__Core__V1__PortStatus *message,
@@ -13344,6 +13684,12 @@ typedef void (*K8s__Io__Api__Core__V1__Volume_Closure)
 typedef void (*K8s__Io__Api__Core__V1__VolumeDevice_Closure)
                  (const K8s__Io__Api__Core__V1__VolumeDevice *message,
                   void *closure_data);
+typedef void (*K8s__Io__Api__Core__V1__VolumeHealthCondition_Closure)
+                 (const K8s__Io__Api__Core__V1__VolumeHealthCondition *message,
+                  void *closure_data);
+typedef void (*K8s__Io__Api__Core__V1__VolumeHealthStatus_Closure)
+                 (const K8s__Io__Api__Core__V1__VolumeHealthStatus *message,
+                  void *closure_data);
 typedef void (*K8s__Io__Api__Core__V1__VolumeMount_Closure)
                  (const K8s__Io__Api__Core__V1__VolumeMount *message,
                   void *closure_data);
@@ -13452,6 +13798,7 @@ extern const ProtobufCMessageDescriptor k8s__io__api__core__v1__event__descripto
 extern const ProtobufCMessageDescriptor k8s__io__api__core__v1__event_list__descriptor;
 extern const ProtobufCMessageDescriptor k8s__io__api__core__v1__event_series__descriptor;
 extern const ProtobufCMessageDescriptor k8s__io__api__core__v1__event_source__descriptor;
+extern const ProtobufCMessageDescriptor k8s__io__api__core__v1__eviction_responder__descriptor;
 extern const ProtobufCMessageDescriptor k8s__io__api__core__v1__exec_action__descriptor;
 extern const ProtobufCMessageDescriptor k8s__io__api__core__v1__fcvolume_source__descriptor;
 extern const ProtobufCMessageDescriptor k8s__io__api__core__v1__file_key_selector__descriptor;
@@ -13502,14 +13849,16 @@ extern const ProtobufCMessageDescriptor k8s__io__api__core__v1__namespace_status
 extern const ProtobufCMessageDescriptor k8s__io__api__core__v1__node__descriptor;
 extern const ProtobufCMessageDescriptor k8s__io__api__core__v1__node_address__descriptor;
 extern const ProtobufCMessageDescriptor k8s__io__api__core__v1__node_affinity__descriptor;
+extern const ProtobufCMessageDescriptor k8s__io__api__core__v1__node_allocatable_mapped_resources__descriptor;
+extern const ProtobufCMessageDescriptor k8s__io__api__core__v1__node_allocatable_overhead_resources__descriptor;
 extern const ProtobufCMessageDescriptor k8s__io__api__core__v1__node_allocatable_resource_claim_status__descriptor;
-extern const ProtobufCMessageDescriptor k8s__io__api__core__v1__node_allocatable_resource_claim_status__resources_entry__descriptor;
 extern const ProtobufCMessageDescriptor k8s__io__api__core__v1__node_condition__descriptor;
 extern const ProtobufCMessageDescriptor k8s__io__api__core__v1__node_config_source__descriptor;
 extern const ProtobufCMessageDescriptor k8s__io__api__core__v1__node_config_status__descriptor;
 extern const ProtobufCMessageDescriptor k8s__io__api__core__v1__node_daemon_endpoints__descriptor;
 extern const ProtobufCMessageDescriptor k8s__io__api__core__v1__node_features__descriptor;
 extern const ProtobufCMessageDescriptor k8s__io__api__core__v1__node_list__descriptor;
+extern const ProtobufCMessageDescriptor k8s__io__api__core__v1__node_pod_preemption_policy__descriptor;
 extern const ProtobufCMessageDescriptor k8s__io__api__core__v1__node_proxy_options__descriptor;
 extern const ProtobufCMessageDescriptor k8s__io__api__core__v1__node_runtime_handler__descriptor;
 extern const ProtobufCMessageDescriptor k8s__io__api__core__v1__node_runtime_handler_features__descriptor;
@@ -13571,10 +13920,10 @@ extern const ProtobufCMessageDescriptor k8s__io__api__core__v1__pod_spec__node_s
 extern const ProtobufCMessageDescriptor k8s__io__api__core__v1__pod_spec__overhead_entry__descriptor;
 extern const ProtobufCMessageDescriptor k8s__io__api__core__v1__pod_status__descriptor;
 extern const ProtobufCMessageDescriptor k8s__io__api__core__v1__pod_status__allocated_resources_entry__descriptor;
-extern const ProtobufCMessageDescriptor k8s__io__api__core__v1__pod_status_result__descriptor;
 extern const ProtobufCMessageDescriptor k8s__io__api__core__v1__pod_template__descriptor;
 extern const ProtobufCMessageDescriptor k8s__io__api__core__v1__pod_template_list__descriptor;
 extern const ProtobufCMessageDescriptor k8s__io__api__core__v1__pod_template_spec__descriptor;
+extern const ProtobufCMessageDescriptor k8s__io__api__core__v1__pod_volume_health__descriptor;
 extern const ProtobufCMessageDescriptor k8s__io__api__core__v1__port_status__descriptor;
 extern const ProtobufCMessageDescriptor k8s__io__api__core__v1__portworx_volume_source__descriptor;
 extern const ProtobufCMessageDescriptor k8s__io__api__core__v1__preconditions__descriptor;
@@ -13649,6 +13998,8 @@ extern const ProtobufCMessageDescriptor k8s__io__api__core__v1__typed_local_obje
 extern const ProtobufCMessageDescriptor k8s__io__api__core__v1__typed_object_reference__descriptor;
 extern const ProtobufCMessageDescriptor k8s__io__api__core__v1__volume__descriptor;
 extern const ProtobufCMessageDescriptor k8s__io__api__core__v1__volume_device__descriptor;
+extern const ProtobufCMessageDescriptor k8s__io__api__core__v1__volume_health_condition__descriptor;
+extern const ProtobufCMessageDescriptor k8s__io__api__core__v1__volume_health_status__descriptor;
 extern const ProtobufCMessageDescriptor k8s__io__api__core__v1__volume_mount__descriptor;
 extern const ProtobufCMessageDescriptor k8s__io__api__core__v1__volume_mount_status__descriptor;
 extern const ProtobufCMessageDescriptor k8s__io__api__core__v1__volume_node_affinity__descriptor;

@@ -391,10 +391,10 @@ void   k8s__io__api__resource__v1__device__capacity_entry__init
   static const K8s__Io__Api__Resource__V1__Device__CapacityEntry init_value = K8S__IO__API__RESOURCE__V1__DEVICE__CAPACITY_ENTRY__INIT;
   *message = init_value;
 }
-void   k8s__io__api__resource__v1__device__node_allocatable_resource_mappings_entry__init
-                     (K8s__Io__Api__Resource__V1__Device__NodeAllocatableResourceMappingsEntry         *message)
+void   k8s__io__api__resource__v1__device__node_allocatable_resources_entry__init
+                     (K8s__Io__Api__Resource__V1__Device__NodeAllocatableResourcesEntry         *message)
 {
-  static const K8s__Io__Api__Resource__V1__Device__NodeAllocatableResourceMappingsEntry init_value = K8S__IO__API__RESOURCE__V1__DEVICE__NODE_ALLOCATABLE_RESOURCE_MAPPINGS_ENTRY__INIT;
+  static const K8s__Io__Api__Resource__V1__Device__NodeAllocatableResourcesEntry init_value = K8S__IO__API__RESOURCE__V1__DEVICE__NODE_ALLOCATABLE_RESOURCES_ENTRY__INIT;
   *message = init_value;
 }
 void   k8s__io__api__resource__v1__device__init
@@ -1033,6 +1033,51 @@ void   k8s__io__api__resource__v1__device_counter_consumption__free_unpacked
   assert(message->base.descriptor == &k8s__io__api__resource__v1__device_counter_consumption__descriptor);
   protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
 }
+void   k8s__io__api__resource__v1__device_derived_attribute__init
+                     (K8s__Io__Api__Resource__V1__DeviceDerivedAttribute         *message)
+{
+  static const K8s__Io__Api__Resource__V1__DeviceDerivedAttribute init_value = K8S__IO__API__RESOURCE__V1__DEVICE_DERIVED_ATTRIBUTE__INIT;
+  *message = init_value;
+}
+size_t k8s__io__api__resource__v1__device_derived_attribute__get_packed_size
+                     (const K8s__Io__Api__Resource__V1__DeviceDerivedAttribute *message)
+{
+  assert(message->base.descriptor == &k8s__io__api__resource__v1__device_derived_attribute__descriptor);
+  return protobuf_c_message_get_packed_size ((const ProtobufCMessage*)(message));
+}
+size_t k8s__io__api__resource__v1__device_derived_attribute__pack
+                     (const K8s__Io__Api__Resource__V1__DeviceDerivedAttribute *message,
+                      uint8_t       *out)
+{
+  assert(message->base.descriptor == &k8s__io__api__resource__v1__device_derived_attribute__descriptor);
+  return protobuf_c_message_pack ((const ProtobufCMessage*)message, out);
+}
+size_t k8s__io__api__resource__v1__device_derived_attribute__pack_to_buffer
+                     (const K8s__Io__Api__Resource__V1__DeviceDerivedAttribute *message,
+                      ProtobufCBuffer *buffer)
+{
+  assert(message->base.descriptor == &k8s__io__api__resource__v1__device_derived_attribute__descriptor);
+  return protobuf_c_message_pack_to_buffer ((const ProtobufCMessage*)message, buffer);
+}
+K8s__Io__Api__Resource__V1__DeviceDerivedAttribute *
+       k8s__io__api__resource__v1__device_derived_attribute__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data)
+{
+  return (K8s__Io__Api__Resource__V1__DeviceDerivedAttribute *)
+     protobuf_c_message_unpack (&k8s__io__api__resource__v1__device_derived_attribute__descriptor,
+                                allocator, len, data);
+}
+void   k8s__io__api__resource__v1__device_derived_attribute__free_unpacked
+                     (K8s__Io__Api__Resource__V1__DeviceDerivedAttribute *message,
+                      ProtobufCAllocator *allocator)
+{
+  if(!message)
+    return;
+  assert(message->base.descriptor == &k8s__io__api__resource__v1__device_derived_attribute__descriptor);
+  protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
+}
 void   k8s__io__api__resource__v1__device_request__init
                      (K8s__Io__Api__Resource__V1__DeviceRequest         *message)
 {
@@ -1264,6 +1309,231 @@ void   k8s__io__api__resource__v1__device_taint__free_unpacked
   assert(message->base.descriptor == &k8s__io__api__resource__v1__device_taint__descriptor);
   protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
 }
+void   k8s__io__api__resource__v1__device_taint_rule__init
+                     (K8s__Io__Api__Resource__V1__DeviceTaintRule         *message)
+{
+  static const K8s__Io__Api__Resource__V1__DeviceTaintRule init_value = K8S__IO__API__RESOURCE__V1__DEVICE_TAINT_RULE__INIT;
+  *message = init_value;
+}
+size_t k8s__io__api__resource__v1__device_taint_rule__get_packed_size
+                     (const K8s__Io__Api__Resource__V1__DeviceTaintRule *message)
+{
+  assert(message->base.descriptor == &k8s__io__api__resource__v1__device_taint_rule__descriptor);
+  return protobuf_c_message_get_packed_size ((const ProtobufCMessage*)(message));
+}
+size_t k8s__io__api__resource__v1__device_taint_rule__pack
+                     (const K8s__Io__Api__Resource__V1__DeviceTaintRule *message,
+                      uint8_t       *out)
+{
+  assert(message->base.descriptor == &k8s__io__api__resource__v1__device_taint_rule__descriptor);
+  return protobuf_c_message_pack ((const ProtobufCMessage*)message, out);
+}
+size_t k8s__io__api__resource__v1__device_taint_rule__pack_to_buffer
+                     (const K8s__Io__Api__Resource__V1__DeviceTaintRule *message,
+                      ProtobufCBuffer *buffer)
+{
+  assert(message->base.descriptor == &k8s__io__api__resource__v1__device_taint_rule__descriptor);
+  return protobuf_c_message_pack_to_buffer ((const ProtobufCMessage*)message, buffer);
+}
+K8s__Io__Api__Resource__V1__DeviceTaintRule *
+       k8s__io__api__resource__v1__device_taint_rule__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data)
+{
+  return (K8s__Io__Api__Resource__V1__DeviceTaintRule *)
+     protobuf_c_message_unpack (&k8s__io__api__resource__v1__device_taint_rule__descriptor,
+                                allocator, len, data);
+}
+void   k8s__io__api__resource__v1__device_taint_rule__free_unpacked
+                     (K8s__Io__Api__Resource__V1__DeviceTaintRule *message,
+                      ProtobufCAllocator *allocator)
+{
+  if(!message)
+    return;
+  assert(message->base.descriptor == &k8s__io__api__resource__v1__device_taint_rule__descriptor);
+  protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
+}
+void   k8s__io__api__resource__v1__device_taint_rule_list__init
+                     (K8s__Io__Api__Resource__V1__DeviceTaintRuleList         *message)
+{
+  static const K8s__Io__Api__Resource__V1__DeviceTaintRuleList init_value = K8S__IO__API__RESOURCE__V1__DEVICE_TAINT_RULE_LIST__INIT;
+  *message = init_value;
+}
+size_t k8s__io__api__resource__v1__device_taint_rule_list__get_packed_size
+                     (const K8s__Io__Api__Resource__V1__DeviceTaintRuleList *message)
+{
+  assert(message->base.descriptor == &k8s__io__api__resource__v1__device_taint_rule_list__descriptor);
+  return protobuf_c_message_get_packed_size ((const ProtobufCMessage*)(message));
+}
+size_t k8s__io__api__resource__v1__device_taint_rule_list__pack
+                     (const K8s__Io__Api__Resource__V1__DeviceTaintRuleList *message,
+                      uint8_t       *out)
+{
+  assert(message->base.descriptor == &k8s__io__api__resource__v1__device_taint_rule_list__descriptor);
+  return protobuf_c_message_pack ((const ProtobufCMessage*)message, out);
+}
+size_t k8s__io__api__resource__v1__device_taint_rule_list__pack_to_buffer
+                     (const K8s__Io__Api__Resource__V1__DeviceTaintRuleList *message,
+                      ProtobufCBuffer *buffer)
+{
+  assert(message->base.descriptor == &k8s__io__api__resource__v1__device_taint_rule_list__descriptor);
+  return protobuf_c_message_pack_to_buffer ((const ProtobufCMessage*)message, buffer);
+}
+K8s__Io__Api__Resource__V1__DeviceTaintRuleList *
+       k8s__io__api__resource__v1__device_taint_rule_list__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data)
+{
+  return (K8s__Io__Api__Resource__V1__DeviceTaintRuleList *)
+     protobuf_c_message_unpack (&k8s__io__api__resource__v1__device_taint_rule_list__descriptor,
+                                allocator, len, data);
+}
+void   k8s__io__api__resource__v1__device_taint_rule_list__free_unpacked
+                     (K8s__Io__Api__Resource__V1__DeviceTaintRuleList *message,
+                      ProtobufCAllocator *allocator)
+{
+  if(!message)
+    return;
+  assert(message->base.descriptor == &k8s__io__api__resource__v1__device_taint_rule_list__descriptor);
+  protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
+}
+void   k8s__io__api__resource__v1__device_taint_rule_spec__init
+                     (K8s__Io__Api__Resource__V1__DeviceTaintRuleSpec         *message)
+{
+  static const K8s__Io__Api__Resource__V1__DeviceTaintRuleSpec init_value = K8S__IO__API__RESOURCE__V1__DEVICE_TAINT_RULE_SPEC__INIT;
+  *message = init_value;
+}
+size_t k8s__io__api__resource__v1__device_taint_rule_spec__get_packed_size
+                     (const K8s__Io__Api__Resource__V1__DeviceTaintRuleSpec *message)
+{
+  assert(message->base.descriptor == &k8s__io__api__resource__v1__device_taint_rule_spec__descriptor);
+  return protobuf_c_message_get_packed_size ((const ProtobufCMessage*)(message));
+}
+size_t k8s__io__api__resource__v1__device_taint_rule_spec__pack
+                     (const K8s__Io__Api__Resource__V1__DeviceTaintRuleSpec *message,
+                      uint8_t       *out)
+{
+  assert(message->base.descriptor == &k8s__io__api__resource__v1__device_taint_rule_spec__descriptor);
+  return protobuf_c_message_pack ((const ProtobufCMessage*)message, out);
+}
+size_t k8s__io__api__resource__v1__device_taint_rule_spec__pack_to_buffer
+                     (const K8s__Io__Api__Resource__V1__DeviceTaintRuleSpec *message,
+                      ProtobufCBuffer *buffer)
+{
+  assert(message->base.descriptor == &k8s__io__api__resource__v1__device_taint_rule_spec__descriptor);
+  return protobuf_c_message_pack_to_buffer ((const ProtobufCMessage*)message, buffer);
+}
+K8s__Io__Api__Resource__V1__DeviceTaintRuleSpec *
+       k8s__io__api__resource__v1__device_taint_rule_spec__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data)
+{
+  return (K8s__Io__Api__Resource__V1__DeviceTaintRuleSpec *)
+     protobuf_c_message_unpack (&k8s__io__api__resource__v1__device_taint_rule_spec__descriptor,
+                                allocator, len, data);
+}
+void   k8s__io__api__resource__v1__device_taint_rule_spec__free_unpacked
+                     (K8s__Io__Api__Resource__V1__DeviceTaintRuleSpec *message,
+                      ProtobufCAllocator *allocator)
+{
+  if(!message)
+    return;
+  assert(message->base.descriptor == &k8s__io__api__resource__v1__device_taint_rule_spec__descriptor);
+  protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
+}
+void   k8s__io__api__resource__v1__device_taint_rule_status__init
+                     (K8s__Io__Api__Resource__V1__DeviceTaintRuleStatus         *message)
+{
+  static const K8s__Io__Api__Resource__V1__DeviceTaintRuleStatus init_value = K8S__IO__API__RESOURCE__V1__DEVICE_TAINT_RULE_STATUS__INIT;
+  *message = init_value;
+}
+size_t k8s__io__api__resource__v1__device_taint_rule_status__get_packed_size
+                     (const K8s__Io__Api__Resource__V1__DeviceTaintRuleStatus *message)
+{
+  assert(message->base.descriptor == &k8s__io__api__resource__v1__device_taint_rule_status__descriptor);
+  return protobuf_c_message_get_packed_size ((const ProtobufCMessage*)(message));
+}
+size_t k8s__io__api__resource__v1__device_taint_rule_status__pack
+                     (const K8s__Io__Api__Resource__V1__DeviceTaintRuleStatus *message,
+                      uint8_t       *out)
+{
+  assert(message->base.descriptor == &k8s__io__api__resource__v1__device_taint_rule_status__descriptor);
+  return protobuf_c_message_pack ((const ProtobufCMessage*)message, out);
+}
+size_t k8s__io__api__resource__v1__device_taint_rule_status__pack_to_buffer
+                     (const K8s__Io__Api__Resource__V1__DeviceTaintRuleStatus *message,
+                      ProtobufCBuffer *buffer)
+{
+  assert(message->base.descriptor == &k8s__io__api__resource__v1__device_taint_rule_status__descriptor);
+  return protobuf_c_message_pack_to_buffer ((const ProtobufCMessage*)message, buffer);
+}
+K8s__Io__Api__Resource__V1__DeviceTaintRuleStatus *
+       k8s__io__api__resource__v1__device_taint_rule_status__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data)
+{
+  return (K8s__Io__Api__Resource__V1__DeviceTaintRuleStatus *)
+     protobuf_c_message_unpack (&k8s__io__api__resource__v1__device_taint_rule_status__descriptor,
+                                allocator, len, data);
+}
+void   k8s__io__api__resource__v1__device_taint_rule_status__free_unpacked
+                     (K8s__Io__Api__Resource__V1__DeviceTaintRuleStatus *message,
+                      ProtobufCAllocator *allocator)
+{
+  if(!message)
+    return;
+  assert(message->base.descriptor == &k8s__io__api__resource__v1__device_taint_rule_status__descriptor);
+  protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
+}
+void   k8s__io__api__resource__v1__device_taint_selector__init
+                     (K8s__Io__Api__Resource__V1__DeviceTaintSelector         *message)
+{
+  static const K8s__Io__Api__Resource__V1__DeviceTaintSelector init_value = K8S__IO__API__RESOURCE__V1__DEVICE_TAINT_SELECTOR__INIT;
+  *message = init_value;
+}
+size_t k8s__io__api__resource__v1__device_taint_selector__get_packed_size
+                     (const K8s__Io__Api__Resource__V1__DeviceTaintSelector *message)
+{
+  assert(message->base.descriptor == &k8s__io__api__resource__v1__device_taint_selector__descriptor);
+  return protobuf_c_message_get_packed_size ((const ProtobufCMessage*)(message));
+}
+size_t k8s__io__api__resource__v1__device_taint_selector__pack
+                     (const K8s__Io__Api__Resource__V1__DeviceTaintSelector *message,
+                      uint8_t       *out)
+{
+  assert(message->base.descriptor == &k8s__io__api__resource__v1__device_taint_selector__descriptor);
+  return protobuf_c_message_pack ((const ProtobufCMessage*)message, out);
+}
+size_t k8s__io__api__resource__v1__device_taint_selector__pack_to_buffer
+                     (const K8s__Io__Api__Resource__V1__DeviceTaintSelector *message,
+                      ProtobufCBuffer *buffer)
+{
+  assert(message->base.descriptor == &k8s__io__api__resource__v1__device_taint_selector__descriptor);
+  return protobuf_c_message_pack_to_buffer ((const ProtobufCMessage*)message, buffer);
+}
+K8s__Io__Api__Resource__V1__DeviceTaintSelector *
+       k8s__io__api__resource__v1__device_taint_selector__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data)
+{
+  return (K8s__Io__Api__Resource__V1__DeviceTaintSelector *)
+     protobuf_c_message_unpack (&k8s__io__api__resource__v1__device_taint_selector__descriptor,
+                                allocator, len, data);
+}
+void   k8s__io__api__resource__v1__device_taint_selector__free_unpacked
+                     (K8s__Io__Api__Resource__V1__DeviceTaintSelector *message,
+                      ProtobufCAllocator *allocator)
+{
+  if(!message)
+    return;
+  assert(message->base.descriptor == &k8s__io__api__resource__v1__device_taint_selector__descriptor);
+  protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
+}
 void   k8s__io__api__resource__v1__device_toleration__init
                      (K8s__Io__Api__Resource__V1__DeviceToleration         *message)
 {
@@ -1399,49 +1669,139 @@ void   k8s__io__api__resource__v1__network_device_data__free_unpacked
   assert(message->base.descriptor == &k8s__io__api__resource__v1__network_device_data__descriptor);
   protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
 }
-void   k8s__io__api__resource__v1__node_allocatable_resource_mapping__init
-                     (K8s__Io__Api__Resource__V1__NodeAllocatableResourceMapping         *message)
+void   k8s__io__api__resource__v1__node_allocatable_mapping__init
+                     (K8s__Io__Api__Resource__V1__NodeAllocatableMapping         *message)
 {
-  static const K8s__Io__Api__Resource__V1__NodeAllocatableResourceMapping init_value = K8S__IO__API__RESOURCE__V1__NODE_ALLOCATABLE_RESOURCE_MAPPING__INIT;
+  static const K8s__Io__Api__Resource__V1__NodeAllocatableMapping init_value = K8S__IO__API__RESOURCE__V1__NODE_ALLOCATABLE_MAPPING__INIT;
   *message = init_value;
 }
-size_t k8s__io__api__resource__v1__node_allocatable_resource_mapping__get_packed_size
-                     (const K8s__Io__Api__Resource__V1__NodeAllocatableResourceMapping *message)
+size_t k8s__io__api__resource__v1__node_allocatable_mapping__get_packed_size
+                     (const K8s__Io__Api__Resource__V1__NodeAllocatableMapping *message)
 {
-  assert(message->base.descriptor == &k8s__io__api__resource__v1__node_allocatable_resource_mapping__descriptor);
+  assert(message->base.descriptor == &k8s__io__api__resource__v1__node_allocatable_mapping__descriptor);
   return protobuf_c_message_get_packed_size ((const ProtobufCMessage*)(message));
 }
-size_t k8s__io__api__resource__v1__node_allocatable_resource_mapping__pack
-                     (const K8s__Io__Api__Resource__V1__NodeAllocatableResourceMapping *message,
+size_t k8s__io__api__resource__v1__node_allocatable_mapping__pack
+                     (const K8s__Io__Api__Resource__V1__NodeAllocatableMapping *message,
                       uint8_t       *out)
 {
-  assert(message->base.descriptor == &k8s__io__api__resource__v1__node_allocatable_resource_mapping__descriptor);
+  assert(message->base.descriptor == &k8s__io__api__resource__v1__node_allocatable_mapping__descriptor);
   return protobuf_c_message_pack ((const ProtobufCMessage*)message, out);
 }
-size_t k8s__io__api__resource__v1__node_allocatable_resource_mapping__pack_to_buffer
-                     (const K8s__Io__Api__Resource__V1__NodeAllocatableResourceMapping *message,
+size_t k8s__io__api__resource__v1__node_allocatable_mapping__pack_to_buffer
+                     (const K8s__Io__Api__Resource__V1__NodeAllocatableMapping *message,
                       ProtobufCBuffer *buffer)
 {
-  assert(message->base.descriptor == &k8s__io__api__resource__v1__node_allocatable_resource_mapping__descriptor);
+  assert(message->base.descriptor == &k8s__io__api__resource__v1__node_allocatable_mapping__descriptor);
   return protobuf_c_message_pack_to_buffer ((const ProtobufCMessage*)message, buffer);
 }
-K8s__Io__Api__Resource__V1__NodeAllocatableResourceMapping *
-       k8s__io__api__resource__v1__node_allocatable_resource_mapping__unpack
+K8s__Io__Api__Resource__V1__NodeAllocatableMapping *
+       k8s__io__api__resource__v1__node_allocatable_mapping__unpack
                      (ProtobufCAllocator  *allocator,
                       size_t               len,
                       const uint8_t       *data)
 {
-  return (K8s__Io__Api__Resource__V1__NodeAllocatableResourceMapping *)
-     protobuf_c_message_unpack (&k8s__io__api__resource__v1__node_allocatable_resource_mapping__descriptor,
+  return (K8s__Io__Api__Resource__V1__NodeAllocatableMapping *)
+     protobuf_c_message_unpack (&k8s__io__api__resource__v1__node_allocatable_mapping__descriptor,
                                 allocator, len, data);
 }
-void   k8s__io__api__resource__v1__node_allocatable_resource_mapping__free_unpacked
-                     (K8s__Io__Api__Resource__V1__NodeAllocatableResourceMapping *message,
+void   k8s__io__api__resource__v1__node_allocatable_mapping__free_unpacked
+                     (K8s__Io__Api__Resource__V1__NodeAllocatableMapping *message,
                       ProtobufCAllocator *allocator)
 {
   if(!message)
     return;
-  assert(message->base.descriptor == &k8s__io__api__resource__v1__node_allocatable_resource_mapping__descriptor);
+  assert(message->base.descriptor == &k8s__io__api__resource__v1__node_allocatable_mapping__descriptor);
+  protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
+}
+void   k8s__io__api__resource__v1__node_allocatable_overhead__init
+                     (K8s__Io__Api__Resource__V1__NodeAllocatableOverhead         *message)
+{
+  static const K8s__Io__Api__Resource__V1__NodeAllocatableOverhead init_value = K8S__IO__API__RESOURCE__V1__NODE_ALLOCATABLE_OVERHEAD__INIT;
+  *message = init_value;
+}
+size_t k8s__io__api__resource__v1__node_allocatable_overhead__get_packed_size
+                     (const K8s__Io__Api__Resource__V1__NodeAllocatableOverhead *message)
+{
+  assert(message->base.descriptor == &k8s__io__api__resource__v1__node_allocatable_overhead__descriptor);
+  return protobuf_c_message_get_packed_size ((const ProtobufCMessage*)(message));
+}
+size_t k8s__io__api__resource__v1__node_allocatable_overhead__pack
+                     (const K8s__Io__Api__Resource__V1__NodeAllocatableOverhead *message,
+                      uint8_t       *out)
+{
+  assert(message->base.descriptor == &k8s__io__api__resource__v1__node_allocatable_overhead__descriptor);
+  return protobuf_c_message_pack ((const ProtobufCMessage*)message, out);
+}
+size_t k8s__io__api__resource__v1__node_allocatable_overhead__pack_to_buffer
+                     (const K8s__Io__Api__Resource__V1__NodeAllocatableOverhead *message,
+                      ProtobufCBuffer *buffer)
+{
+  assert(message->base.descriptor == &k8s__io__api__resource__v1__node_allocatable_overhead__descriptor);
+  return protobuf_c_message_pack_to_buffer ((const ProtobufCMessage*)message, buffer);
+}
+K8s__Io__Api__Resource__V1__NodeAllocatableOverhead *
+       k8s__io__api__resource__v1__node_allocatable_overhead__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data)
+{
+  return (K8s__Io__Api__Resource__V1__NodeAllocatableOverhead *)
+     protobuf_c_message_unpack (&k8s__io__api__resource__v1__node_allocatable_overhead__descriptor,
+                                allocator, len, data);
+}
+void   k8s__io__api__resource__v1__node_allocatable_overhead__free_unpacked
+                     (K8s__Io__Api__Resource__V1__NodeAllocatableOverhead *message,
+                      ProtobufCAllocator *allocator)
+{
+  if(!message)
+    return;
+  assert(message->base.descriptor == &k8s__io__api__resource__v1__node_allocatable_overhead__descriptor);
+  protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
+}
+void   k8s__io__api__resource__v1__node_allocatable_resource__init
+                     (K8s__Io__Api__Resource__V1__NodeAllocatableResource         *message)
+{
+  static const K8s__Io__Api__Resource__V1__NodeAllocatableResource init_value = K8S__IO__API__RESOURCE__V1__NODE_ALLOCATABLE_RESOURCE__INIT;
+  *message = init_value;
+}
+size_t k8s__io__api__resource__v1__node_allocatable_resource__get_packed_size
+                     (const K8s__Io__Api__Resource__V1__NodeAllocatableResource *message)
+{
+  assert(message->base.descriptor == &k8s__io__api__resource__v1__node_allocatable_resource__descriptor);
+  return protobuf_c_message_get_packed_size ((const ProtobufCMessage*)(message));
+}
+size_t k8s__io__api__resource__v1__node_allocatable_resource__pack
+                     (const K8s__Io__Api__Resource__V1__NodeAllocatableResource *message,
+                      uint8_t       *out)
+{
+  assert(message->base.descriptor == &k8s__io__api__resource__v1__node_allocatable_resource__descriptor);
+  return protobuf_c_message_pack ((const ProtobufCMessage*)message, out);
+}
+size_t k8s__io__api__resource__v1__node_allocatable_resource__pack_to_buffer
+                     (const K8s__Io__Api__Resource__V1__NodeAllocatableResource *message,
+                      ProtobufCBuffer *buffer)
+{
+  assert(message->base.descriptor == &k8s__io__api__resource__v1__node_allocatable_resource__descriptor);
+  return protobuf_c_message_pack_to_buffer ((const ProtobufCMessage*)message, buffer);
+}
+K8s__Io__Api__Resource__V1__NodeAllocatableResource *
+       k8s__io__api__resource__v1__node_allocatable_resource__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data)
+{
+  return (K8s__Io__Api__Resource__V1__NodeAllocatableResource *)
+     protobuf_c_message_unpack (&k8s__io__api__resource__v1__node_allocatable_resource__descriptor,
+                                allocator, len, data);
+}
+void   k8s__io__api__resource__v1__node_allocatable_resource__free_unpacked
+                     (K8s__Io__Api__Resource__V1__NodeAllocatableResource *message,
+                      ProtobufCAllocator *allocator)
+{
+  if(!message)
+    return;
+  assert(message->base.descriptor == &k8s__io__api__resource__v1__node_allocatable_resource__descriptor);
   protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
 }
 void   k8s__io__api__resource__v1__opaque_device_configuration__init
@@ -2709,7 +3069,7 @@ const ProtobufCMessageDescriptor k8s__io__api__resource__v1__device__capacity_en
   (ProtobufCMessageInit) k8s__io__api__resource__v1__device__capacity_entry__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor k8s__io__api__resource__v1__device__node_allocatable_resource_mappings_entry__field_descriptors[2] =
+static const ProtobufCFieldDescriptor k8s__io__api__resource__v1__device__node_allocatable_resources_entry__field_descriptors[2] =
 {
   {
     "key",
@@ -2717,7 +3077,7 @@ static const ProtobufCFieldDescriptor k8s__io__api__resource__v1__device__node_a
     PROTOBUF_C_LABEL_OPTIONAL,
     PROTOBUF_C_TYPE_STRING,
     0,   /* quantifier_offset */
-    offsetof(K8s__Io__Api__Resource__V1__Device__NodeAllocatableResourceMappingsEntry, key),
+    offsetof(K8s__Io__Api__Resource__V1__Device__NodeAllocatableResourcesEntry, key),
     NULL,
     NULL,
     0,             /* flags */
@@ -2729,35 +3089,35 @@ static const ProtobufCFieldDescriptor k8s__io__api__resource__v1__device__node_a
     PROTOBUF_C_LABEL_OPTIONAL,
     PROTOBUF_C_TYPE_MESSAGE,
     0,   /* quantifier_offset */
-    offsetof(K8s__Io__Api__Resource__V1__Device__NodeAllocatableResourceMappingsEntry, value),
-    &k8s__io__api__resource__v1__node_allocatable_resource_mapping__descriptor,
+    offsetof(K8s__Io__Api__Resource__V1__Device__NodeAllocatableResourcesEntry, value),
+    &k8s__io__api__resource__v1__node_allocatable_resource__descriptor,
     NULL,
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
 };
-static const unsigned k8s__io__api__resource__v1__device__node_allocatable_resource_mappings_entry__field_indices_by_name[] = {
+static const unsigned k8s__io__api__resource__v1__device__node_allocatable_resources_entry__field_indices_by_name[] = {
   0,   /* field[0] = key */
   1,   /* field[1] = value */
 };
-static const ProtobufCIntRange k8s__io__api__resource__v1__device__node_allocatable_resource_mappings_entry__number_ranges[1 + 1] =
+static const ProtobufCIntRange k8s__io__api__resource__v1__device__node_allocatable_resources_entry__number_ranges[1 + 1] =
 {
   { 1, 0 },
   { 0, 2 }
 };
-const ProtobufCMessageDescriptor k8s__io__api__resource__v1__device__node_allocatable_resource_mappings_entry__descriptor =
+const ProtobufCMessageDescriptor k8s__io__api__resource__v1__device__node_allocatable_resources_entry__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
-  "k8s.io.api.resource.v1.Device.NodeAllocatableResourceMappingsEntry",
-  "NodeAllocatableResourceMappingsEntry",
-  "K8s__Io__Api__Resource__V1__Device__NodeAllocatableResourceMappingsEntry",
+  "k8s.io.api.resource.v1.Device.NodeAllocatableResourcesEntry",
+  "NodeAllocatableResourcesEntry",
+  "K8s__Io__Api__Resource__V1__Device__NodeAllocatableResourcesEntry",
   "k8s.io.api.resource.v1",
-  sizeof(K8s__Io__Api__Resource__V1__Device__NodeAllocatableResourceMappingsEntry),
+  sizeof(K8s__Io__Api__Resource__V1__Device__NodeAllocatableResourcesEntry),
   2,
-  k8s__io__api__resource__v1__device__node_allocatable_resource_mappings_entry__field_descriptors,
-  k8s__io__api__resource__v1__device__node_allocatable_resource_mappings_entry__field_indices_by_name,
-  1,  k8s__io__api__resource__v1__device__node_allocatable_resource_mappings_entry__number_ranges,
-  (ProtobufCMessageInit) k8s__io__api__resource__v1__device__node_allocatable_resource_mappings_entry__init,
+  k8s__io__api__resource__v1__device__node_allocatable_resources_entry__field_descriptors,
+  k8s__io__api__resource__v1__device__node_allocatable_resources_entry__field_indices_by_name,
+  1,  k8s__io__api__resource__v1__device__node_allocatable_resources_entry__number_ranges,
+  (ProtobufCMessageInit) k8s__io__api__resource__v1__device__node_allocatable_resources_entry__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
 static const ProtobufCFieldDescriptor k8s__io__api__resource__v1__device__field_descriptors[13] =
@@ -2907,13 +3267,13 @@ static const ProtobufCFieldDescriptor k8s__io__api__resource__v1__device__field_
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
   {
-    "nodeAllocatableResourceMappings",
-    13,
+    "nodeAllocatableResources",
+    14,
     PROTOBUF_C_LABEL_REPEATED,
     PROTOBUF_C_TYPE_MESSAGE,
-    offsetof(K8s__Io__Api__Resource__V1__Device, n_nodeallocatableresourcemappings),
-    offsetof(K8s__Io__Api__Resource__V1__Device, nodeallocatableresourcemappings),
-    &k8s__io__api__resource__v1__device__node_allocatable_resource_mappings_entry__descriptor,
+    offsetof(K8s__Io__Api__Resource__V1__Device, n_nodeallocatableresources),
+    offsetof(K8s__Io__Api__Resource__V1__Device, nodeallocatableresources),
+    &k8s__io__api__resource__v1__device__node_allocatable_resources_entry__descriptor,
     NULL,
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
@@ -2929,14 +3289,15 @@ static const unsigned k8s__io__api__resource__v1__device__field_indices_by_name[
   2,   /* field[2] = capacity */
   3,   /* field[3] = consumesCounters */
   0,   /* field[0] = name */
-  12,   /* field[12] = nodeAllocatableResourceMappings */
+  12,   /* field[12] = nodeAllocatableResources */
   4,   /* field[4] = nodeName */
   5,   /* field[5] = nodeSelector */
   7,   /* field[7] = taints */
 };
-static const ProtobufCIntRange k8s__io__api__resource__v1__device__number_ranges[1 + 1] =
+static const ProtobufCIntRange k8s__io__api__resource__v1__device__number_ranges[2 + 1] =
 {
   { 1, 0 },
+  { 14, 12 },
   { 0, 13 }
 };
 const ProtobufCMessageDescriptor k8s__io__api__resource__v1__device__descriptor =
@@ -2950,7 +3311,7 @@ const ProtobufCMessageDescriptor k8s__io__api__resource__v1__device__descriptor 
   13,
   k8s__io__api__resource__v1__device__field_descriptors,
   k8s__io__api__resource__v1__device__field_indices_by_name,
-  1,  k8s__io__api__resource__v1__device__number_ranges,
+  2,  k8s__io__api__resource__v1__device__number_ranges,
   (ProtobufCMessageInit) k8s__io__api__resource__v1__device__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
@@ -3722,7 +4083,7 @@ const ProtobufCMessageDescriptor k8s__io__api__resource__v1__device_counter_cons
   (ProtobufCMessageInit) k8s__io__api__resource__v1__device_counter_consumption__counters_entry__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor k8s__io__api__resource__v1__device_counter_consumption__field_descriptors[2] =
+static const ProtobufCFieldDescriptor k8s__io__api__resource__v1__device_counter_consumption__field_descriptors[3] =
 {
   {
     "counterSet",
@@ -3748,15 +4109,28 @@ static const ProtobufCFieldDescriptor k8s__io__api__resource__v1__device_counter
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "compatibilityGroups",
+    3,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_STRING,
+    offsetof(K8s__Io__Api__Resource__V1__DeviceCounterConsumption, n_compatibilitygroups),
+    offsetof(K8s__Io__Api__Resource__V1__DeviceCounterConsumption, compatibilitygroups),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned k8s__io__api__resource__v1__device_counter_consumption__field_indices_by_name[] = {
+  2,   /* field[2] = compatibilityGroups */
   0,   /* field[0] = counterSet */
   1,   /* field[1] = counters */
 };
 static const ProtobufCIntRange k8s__io__api__resource__v1__device_counter_consumption__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 2 }
+  { 0, 3 }
 };
 const ProtobufCMessageDescriptor k8s__io__api__resource__v1__device_counter_consumption__descriptor =
 {
@@ -3766,11 +4140,62 @@ const ProtobufCMessageDescriptor k8s__io__api__resource__v1__device_counter_cons
   "K8s__Io__Api__Resource__V1__DeviceCounterConsumption",
   "k8s.io.api.resource.v1",
   sizeof(K8s__Io__Api__Resource__V1__DeviceCounterConsumption),
-  2,
+  3,
   k8s__io__api__resource__v1__device_counter_consumption__field_descriptors,
   k8s__io__api__resource__v1__device_counter_consumption__field_indices_by_name,
   1,  k8s__io__api__resource__v1__device_counter_consumption__number_ranges,
   (ProtobufCMessageInit) k8s__io__api__resource__v1__device_counter_consumption__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor k8s__io__api__resource__v1__device_derived_attribute__field_descriptors[2] =
+{
+  {
+    "name",
+    1,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_STRING,
+    0,   /* quantifier_offset */
+    offsetof(K8s__Io__Api__Resource__V1__DeviceDerivedAttribute, name),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "expression",
+    2,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_STRING,
+    0,   /* quantifier_offset */
+    offsetof(K8s__Io__Api__Resource__V1__DeviceDerivedAttribute, expression),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned k8s__io__api__resource__v1__device_derived_attribute__field_indices_by_name[] = {
+  1,   /* field[1] = expression */
+  0,   /* field[0] = name */
+};
+static const ProtobufCIntRange k8s__io__api__resource__v1__device_derived_attribute__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 2 }
+};
+const ProtobufCMessageDescriptor k8s__io__api__resource__v1__device_derived_attribute__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "k8s.io.api.resource.v1.DeviceDerivedAttribute",
+  "DeviceDerivedAttribute",
+  "K8s__Io__Api__Resource__V1__DeviceDerivedAttribute",
+  "k8s.io.api.resource.v1",
+  sizeof(K8s__Io__Api__Resource__V1__DeviceDerivedAttribute),
+  2,
+  k8s__io__api__resource__v1__device_derived_attribute__field_descriptors,
+  k8s__io__api__resource__v1__device_derived_attribute__field_indices_by_name,
+  1,  k8s__io__api__resource__v1__device_derived_attribute__number_ranges,
+  (ProtobufCMessageInit) k8s__io__api__resource__v1__device_derived_attribute__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
 static const ProtobufCFieldDescriptor k8s__io__api__resource__v1__device_request__field_descriptors[3] =
@@ -3888,7 +4313,7 @@ const ProtobufCMessageDescriptor k8s__io__api__resource__v1__device_request_allo
   (ProtobufCMessageInit) k8s__io__api__resource__v1__device_request_allocation_result__consumed_capacity_entry__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor k8s__io__api__resource__v1__device_request_allocation_result__field_descriptors[10] =
+static const ProtobufCFieldDescriptor k8s__io__api__resource__v1__device_request_allocation_result__field_descriptors[11] =
 {
   {
     "request",
@@ -4010,6 +4435,18 @@ static const ProtobufCFieldDescriptor k8s__io__api__resource__v1__device_request
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "skipNodeOperations",
+    11,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_STRING,
+    offsetof(K8s__Io__Api__Resource__V1__DeviceRequestAllocationResult, n_skipnodeoperations),
+    offsetof(K8s__Io__Api__Resource__V1__DeviceRequestAllocationResult, skipnodeoperations),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned k8s__io__api__resource__v1__device_request_allocation_result__field_indices_by_name[] = {
   4,   /* field[4] = adminAccess */
@@ -4021,12 +4458,13 @@ static const unsigned k8s__io__api__resource__v1__device_request_allocation_resu
   2,   /* field[2] = pool */
   0,   /* field[0] = request */
   8,   /* field[8] = shareID */
+  10,   /* field[10] = skipNodeOperations */
   5,   /* field[5] = tolerations */
 };
 static const ProtobufCIntRange k8s__io__api__resource__v1__device_request_allocation_result__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 10 }
+  { 0, 11 }
 };
 const ProtobufCMessageDescriptor k8s__io__api__resource__v1__device_request_allocation_result__descriptor =
 {
@@ -4036,7 +4474,7 @@ const ProtobufCMessageDescriptor k8s__io__api__resource__v1__device_request_allo
   "K8s__Io__Api__Resource__V1__DeviceRequestAllocationResult",
   "k8s.io.api.resource.v1",
   sizeof(K8s__Io__Api__Resource__V1__DeviceRequestAllocationResult),
-  10,
+  11,
   k8s__io__api__resource__v1__device_request_allocation_result__field_descriptors,
   k8s__io__api__resource__v1__device_request_allocation_result__field_indices_by_name,
   1,  k8s__io__api__resource__v1__device_request_allocation_result__number_ranges,
@@ -4081,7 +4519,7 @@ const ProtobufCMessageDescriptor k8s__io__api__resource__v1__device_selector__de
   (ProtobufCMessageInit) k8s__io__api__resource__v1__device_selector__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor k8s__io__api__resource__v1__device_sub_request__field_descriptors[7] =
+static const ProtobufCFieldDescriptor k8s__io__api__resource__v1__device_sub_request__field_descriptors[8] =
 {
   {
     "name",
@@ -4167,11 +4605,24 @@ static const ProtobufCFieldDescriptor k8s__io__api__resource__v1__device_sub_req
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "derivedAttributes",
+    8,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(K8s__Io__Api__Resource__V1__DeviceSubRequest, n_derivedattributes),
+    offsetof(K8s__Io__Api__Resource__V1__DeviceSubRequest, derivedattributes),
+    &k8s__io__api__resource__v1__device_derived_attribute__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned k8s__io__api__resource__v1__device_sub_request__field_indices_by_name[] = {
   3,   /* field[3] = allocationMode */
   6,   /* field[6] = capacity */
   4,   /* field[4] = count */
+  7,   /* field[7] = derivedAttributes */
   1,   /* field[1] = deviceClassName */
   0,   /* field[0] = name */
   2,   /* field[2] = selectors */
@@ -4180,7 +4631,7 @@ static const unsigned k8s__io__api__resource__v1__device_sub_request__field_indi
 static const ProtobufCIntRange k8s__io__api__resource__v1__device_sub_request__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 7 }
+  { 0, 8 }
 };
 const ProtobufCMessageDescriptor k8s__io__api__resource__v1__device_sub_request__descriptor =
 {
@@ -4190,7 +4641,7 @@ const ProtobufCMessageDescriptor k8s__io__api__resource__v1__device_sub_request_
   "K8s__Io__Api__Resource__V1__DeviceSubRequest",
   "k8s.io.api.resource.v1",
   sizeof(K8s__Io__Api__Resource__V1__DeviceSubRequest),
-  7,
+  8,
   k8s__io__api__resource__v1__device_sub_request__field_descriptors,
   k8s__io__api__resource__v1__device_sub_request__field_indices_by_name,
   1,  k8s__io__api__resource__v1__device_sub_request__number_ranges,
@@ -4272,6 +4723,274 @@ const ProtobufCMessageDescriptor k8s__io__api__resource__v1__device_taint__descr
   k8s__io__api__resource__v1__device_taint__field_indices_by_name,
   1,  k8s__io__api__resource__v1__device_taint__number_ranges,
   (ProtobufCMessageInit) k8s__io__api__resource__v1__device_taint__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor k8s__io__api__resource__v1__device_taint_rule__field_descriptors[3] =
+{
+  {
+    "metadata",
+    1,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(K8s__Io__Api__Resource__V1__DeviceTaintRule, metadata),
+    &k8s__io__apimachinery__pkg__apis__meta__v1__object_meta__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "spec",
+    2,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(K8s__Io__Api__Resource__V1__DeviceTaintRule, spec),
+    &k8s__io__api__resource__v1__device_taint_rule_spec__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "status",
+    3,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(K8s__Io__Api__Resource__V1__DeviceTaintRule, status),
+    &k8s__io__api__resource__v1__device_taint_rule_status__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned k8s__io__api__resource__v1__device_taint_rule__field_indices_by_name[] = {
+  0,   /* field[0] = metadata */
+  1,   /* field[1] = spec */
+  2,   /* field[2] = status */
+};
+static const ProtobufCIntRange k8s__io__api__resource__v1__device_taint_rule__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 3 }
+};
+const ProtobufCMessageDescriptor k8s__io__api__resource__v1__device_taint_rule__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "k8s.io.api.resource.v1.DeviceTaintRule",
+  "DeviceTaintRule",
+  "K8s__Io__Api__Resource__V1__DeviceTaintRule",
+  "k8s.io.api.resource.v1",
+  sizeof(K8s__Io__Api__Resource__V1__DeviceTaintRule),
+  3,
+  k8s__io__api__resource__v1__device_taint_rule__field_descriptors,
+  k8s__io__api__resource__v1__device_taint_rule__field_indices_by_name,
+  1,  k8s__io__api__resource__v1__device_taint_rule__number_ranges,
+  (ProtobufCMessageInit) k8s__io__api__resource__v1__device_taint_rule__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor k8s__io__api__resource__v1__device_taint_rule_list__field_descriptors[2] =
+{
+  {
+    "metadata",
+    1,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(K8s__Io__Api__Resource__V1__DeviceTaintRuleList, metadata),
+    &k8s__io__apimachinery__pkg__apis__meta__v1__list_meta__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "items",
+    2,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(K8s__Io__Api__Resource__V1__DeviceTaintRuleList, n_items),
+    offsetof(K8s__Io__Api__Resource__V1__DeviceTaintRuleList, items),
+    &k8s__io__api__resource__v1__device_taint_rule__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned k8s__io__api__resource__v1__device_taint_rule_list__field_indices_by_name[] = {
+  1,   /* field[1] = items */
+  0,   /* field[0] = metadata */
+};
+static const ProtobufCIntRange k8s__io__api__resource__v1__device_taint_rule_list__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 2 }
+};
+const ProtobufCMessageDescriptor k8s__io__api__resource__v1__device_taint_rule_list__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "k8s.io.api.resource.v1.DeviceTaintRuleList",
+  "DeviceTaintRuleList",
+  "K8s__Io__Api__Resource__V1__DeviceTaintRuleList",
+  "k8s.io.api.resource.v1",
+  sizeof(K8s__Io__Api__Resource__V1__DeviceTaintRuleList),
+  2,
+  k8s__io__api__resource__v1__device_taint_rule_list__field_descriptors,
+  k8s__io__api__resource__v1__device_taint_rule_list__field_indices_by_name,
+  1,  k8s__io__api__resource__v1__device_taint_rule_list__number_ranges,
+  (ProtobufCMessageInit) k8s__io__api__resource__v1__device_taint_rule_list__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor k8s__io__api__resource__v1__device_taint_rule_spec__field_descriptors[2] =
+{
+  {
+    "deviceSelector",
+    1,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(K8s__Io__Api__Resource__V1__DeviceTaintRuleSpec, deviceselector),
+    &k8s__io__api__resource__v1__device_taint_selector__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "taint",
+    2,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(K8s__Io__Api__Resource__V1__DeviceTaintRuleSpec, taint),
+    &k8s__io__api__resource__v1__device_taint__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned k8s__io__api__resource__v1__device_taint_rule_spec__field_indices_by_name[] = {
+  0,   /* field[0] = deviceSelector */
+  1,   /* field[1] = taint */
+};
+static const ProtobufCIntRange k8s__io__api__resource__v1__device_taint_rule_spec__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 2 }
+};
+const ProtobufCMessageDescriptor k8s__io__api__resource__v1__device_taint_rule_spec__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "k8s.io.api.resource.v1.DeviceTaintRuleSpec",
+  "DeviceTaintRuleSpec",
+  "K8s__Io__Api__Resource__V1__DeviceTaintRuleSpec",
+  "k8s.io.api.resource.v1",
+  sizeof(K8s__Io__Api__Resource__V1__DeviceTaintRuleSpec),
+  2,
+  k8s__io__api__resource__v1__device_taint_rule_spec__field_descriptors,
+  k8s__io__api__resource__v1__device_taint_rule_spec__field_indices_by_name,
+  1,  k8s__io__api__resource__v1__device_taint_rule_spec__number_ranges,
+  (ProtobufCMessageInit) k8s__io__api__resource__v1__device_taint_rule_spec__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor k8s__io__api__resource__v1__device_taint_rule_status__field_descriptors[1] =
+{
+  {
+    "conditions",
+    1,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(K8s__Io__Api__Resource__V1__DeviceTaintRuleStatus, n_conditions),
+    offsetof(K8s__Io__Api__Resource__V1__DeviceTaintRuleStatus, conditions),
+    &k8s__io__apimachinery__pkg__apis__meta__v1__condition__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned k8s__io__api__resource__v1__device_taint_rule_status__field_indices_by_name[] = {
+  0,   /* field[0] = conditions */
+};
+static const ProtobufCIntRange k8s__io__api__resource__v1__device_taint_rule_status__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 1 }
+};
+const ProtobufCMessageDescriptor k8s__io__api__resource__v1__device_taint_rule_status__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "k8s.io.api.resource.v1.DeviceTaintRuleStatus",
+  "DeviceTaintRuleStatus",
+  "K8s__Io__Api__Resource__V1__DeviceTaintRuleStatus",
+  "k8s.io.api.resource.v1",
+  sizeof(K8s__Io__Api__Resource__V1__DeviceTaintRuleStatus),
+  1,
+  k8s__io__api__resource__v1__device_taint_rule_status__field_descriptors,
+  k8s__io__api__resource__v1__device_taint_rule_status__field_indices_by_name,
+  1,  k8s__io__api__resource__v1__device_taint_rule_status__number_ranges,
+  (ProtobufCMessageInit) k8s__io__api__resource__v1__device_taint_rule_status__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor k8s__io__api__resource__v1__device_taint_selector__field_descriptors[3] =
+{
+  {
+    "driver",
+    2,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_STRING,
+    0,   /* quantifier_offset */
+    offsetof(K8s__Io__Api__Resource__V1__DeviceTaintSelector, driver),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "pool",
+    3,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_STRING,
+    0,   /* quantifier_offset */
+    offsetof(K8s__Io__Api__Resource__V1__DeviceTaintSelector, pool),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "device",
+    4,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_STRING,
+    0,   /* quantifier_offset */
+    offsetof(K8s__Io__Api__Resource__V1__DeviceTaintSelector, device),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned k8s__io__api__resource__v1__device_taint_selector__field_indices_by_name[] = {
+  2,   /* field[2] = device */
+  0,   /* field[0] = driver */
+  1,   /* field[1] = pool */
+};
+static const ProtobufCIntRange k8s__io__api__resource__v1__device_taint_selector__number_ranges[1 + 1] =
+{
+  { 2, 0 },
+  { 0, 3 }
+};
+const ProtobufCMessageDescriptor k8s__io__api__resource__v1__device_taint_selector__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "k8s.io.api.resource.v1.DeviceTaintSelector",
+  "DeviceTaintSelector",
+  "K8s__Io__Api__Resource__V1__DeviceTaintSelector",
+  "k8s.io.api.resource.v1",
+  sizeof(K8s__Io__Api__Resource__V1__DeviceTaintSelector),
+  3,
+  k8s__io__api__resource__v1__device_taint_selector__field_descriptors,
+  k8s__io__api__resource__v1__device_taint_selector__field_indices_by_name,
+  1,  k8s__io__api__resource__v1__device_taint_selector__number_ranges,
+  (ProtobufCMessageInit) k8s__io__api__resource__v1__device_taint_selector__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
 static const ProtobufCFieldDescriptor k8s__io__api__resource__v1__device_toleration__field_descriptors[5] =
@@ -4364,7 +5083,7 @@ const ProtobufCMessageDescriptor k8s__io__api__resource__v1__device_toleration__
   (ProtobufCMessageInit) k8s__io__api__resource__v1__device_toleration__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor k8s__io__api__resource__v1__exact_device_request__field_descriptors[7] =
+static const ProtobufCFieldDescriptor k8s__io__api__resource__v1__exact_device_request__field_descriptors[8] =
 {
   {
     "deviceClassName",
@@ -4450,12 +5169,25 @@ static const ProtobufCFieldDescriptor k8s__io__api__resource__v1__exact_device_r
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "derivedAttributes",
+    8,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(K8s__Io__Api__Resource__V1__ExactDeviceRequest, n_derivedattributes),
+    offsetof(K8s__Io__Api__Resource__V1__ExactDeviceRequest, derivedattributes),
+    &k8s__io__api__resource__v1__device_derived_attribute__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned k8s__io__api__resource__v1__exact_device_request__field_indices_by_name[] = {
   4,   /* field[4] = adminAccess */
   2,   /* field[2] = allocationMode */
   6,   /* field[6] = capacity */
   3,   /* field[3] = count */
+  7,   /* field[7] = derivedAttributes */
   0,   /* field[0] = deviceClassName */
   1,   /* field[1] = selectors */
   5,   /* field[5] = tolerations */
@@ -4463,7 +5195,7 @@ static const unsigned k8s__io__api__resource__v1__exact_device_request__field_in
 static const ProtobufCIntRange k8s__io__api__resource__v1__exact_device_request__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 7 }
+  { 0, 8 }
 };
 const ProtobufCMessageDescriptor k8s__io__api__resource__v1__exact_device_request__descriptor =
 {
@@ -4473,7 +5205,7 @@ const ProtobufCMessageDescriptor k8s__io__api__resource__v1__exact_device_reques
   "K8s__Io__Api__Resource__V1__ExactDeviceRequest",
   "k8s.io.api.resource.v1",
   sizeof(K8s__Io__Api__Resource__V1__ExactDeviceRequest),
-  7,
+  8,
   k8s__io__api__resource__v1__exact_device_request__field_descriptors,
   k8s__io__api__resource__v1__exact_device_request__field_indices_by_name,
   1,  k8s__io__api__resource__v1__exact_device_request__number_ranges,
@@ -4544,7 +5276,7 @@ const ProtobufCMessageDescriptor k8s__io__api__resource__v1__network_device_data
   (ProtobufCMessageInit) k8s__io__api__resource__v1__network_device_data__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor k8s__io__api__resource__v1__node_allocatable_resource_mapping__field_descriptors[2] =
+static const ProtobufCFieldDescriptor k8s__io__api__resource__v1__node_allocatable_mapping__field_descriptors[3] =
 {
   {
     "capacityKey",
@@ -4552,47 +5284,162 @@ static const ProtobufCFieldDescriptor k8s__io__api__resource__v1__node_allocatab
     PROTOBUF_C_LABEL_OPTIONAL,
     PROTOBUF_C_TYPE_STRING,
     0,   /* quantifier_offset */
-    offsetof(K8s__Io__Api__Resource__V1__NodeAllocatableResourceMapping, capacitykey),
+    offsetof(K8s__Io__Api__Resource__V1__NodeAllocatableMapping, capacitykey),
     NULL,
     NULL,
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
   {
-    "allocationMultiplier",
+    "capacityMultiplier",
     2,
     PROTOBUF_C_LABEL_OPTIONAL,
     PROTOBUF_C_TYPE_MESSAGE,
     0,   /* quantifier_offset */
-    offsetof(K8s__Io__Api__Resource__V1__NodeAllocatableResourceMapping, allocationmultiplier),
+    offsetof(K8s__Io__Api__Resource__V1__NodeAllocatableMapping, capacitymultiplier),
+    &k8s__io__apimachinery__pkg__api__resource__quantity__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "deviceMultiplier",
+    3,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(K8s__Io__Api__Resource__V1__NodeAllocatableMapping, devicemultiplier),
     &k8s__io__apimachinery__pkg__api__resource__quantity__descriptor,
     NULL,
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
 };
-static const unsigned k8s__io__api__resource__v1__node_allocatable_resource_mapping__field_indices_by_name[] = {
-  1,   /* field[1] = allocationMultiplier */
+static const unsigned k8s__io__api__resource__v1__node_allocatable_mapping__field_indices_by_name[] = {
   0,   /* field[0] = capacityKey */
+  1,   /* field[1] = capacityMultiplier */
+  2,   /* field[2] = deviceMultiplier */
 };
-static const ProtobufCIntRange k8s__io__api__resource__v1__node_allocatable_resource_mapping__number_ranges[1 + 1] =
+static const ProtobufCIntRange k8s__io__api__resource__v1__node_allocatable_mapping__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 3 }
+};
+const ProtobufCMessageDescriptor k8s__io__api__resource__v1__node_allocatable_mapping__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "k8s.io.api.resource.v1.NodeAllocatableMapping",
+  "NodeAllocatableMapping",
+  "K8s__Io__Api__Resource__V1__NodeAllocatableMapping",
+  "k8s.io.api.resource.v1",
+  sizeof(K8s__Io__Api__Resource__V1__NodeAllocatableMapping),
+  3,
+  k8s__io__api__resource__v1__node_allocatable_mapping__field_descriptors,
+  k8s__io__api__resource__v1__node_allocatable_mapping__field_indices_by_name,
+  1,  k8s__io__api__resource__v1__node_allocatable_mapping__number_ranges,
+  (ProtobufCMessageInit) k8s__io__api__resource__v1__node_allocatable_mapping__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor k8s__io__api__resource__v1__node_allocatable_overhead__field_descriptors[2] =
+{
+  {
+    "perPod",
+    1,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(K8s__Io__Api__Resource__V1__NodeAllocatableOverhead, perpod),
+    &k8s__io__apimachinery__pkg__api__resource__quantity__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "perContainer",
+    2,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(K8s__Io__Api__Resource__V1__NodeAllocatableOverhead, percontainer),
+    &k8s__io__apimachinery__pkg__api__resource__quantity__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned k8s__io__api__resource__v1__node_allocatable_overhead__field_indices_by_name[] = {
+  1,   /* field[1] = perContainer */
+  0,   /* field[0] = perPod */
+};
+static const ProtobufCIntRange k8s__io__api__resource__v1__node_allocatable_overhead__number_ranges[1 + 1] =
 {
   { 1, 0 },
   { 0, 2 }
 };
-const ProtobufCMessageDescriptor k8s__io__api__resource__v1__node_allocatable_resource_mapping__descriptor =
+const ProtobufCMessageDescriptor k8s__io__api__resource__v1__node_allocatable_overhead__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
-  "k8s.io.api.resource.v1.NodeAllocatableResourceMapping",
-  "NodeAllocatableResourceMapping",
-  "K8s__Io__Api__Resource__V1__NodeAllocatableResourceMapping",
+  "k8s.io.api.resource.v1.NodeAllocatableOverhead",
+  "NodeAllocatableOverhead",
+  "K8s__Io__Api__Resource__V1__NodeAllocatableOverhead",
   "k8s.io.api.resource.v1",
-  sizeof(K8s__Io__Api__Resource__V1__NodeAllocatableResourceMapping),
+  sizeof(K8s__Io__Api__Resource__V1__NodeAllocatableOverhead),
   2,
-  k8s__io__api__resource__v1__node_allocatable_resource_mapping__field_descriptors,
-  k8s__io__api__resource__v1__node_allocatable_resource_mapping__field_indices_by_name,
-  1,  k8s__io__api__resource__v1__node_allocatable_resource_mapping__number_ranges,
-  (ProtobufCMessageInit) k8s__io__api__resource__v1__node_allocatable_resource_mapping__init,
+  k8s__io__api__resource__v1__node_allocatable_overhead__field_descriptors,
+  k8s__io__api__resource__v1__node_allocatable_overhead__field_indices_by_name,
+  1,  k8s__io__api__resource__v1__node_allocatable_overhead__number_ranges,
+  (ProtobufCMessageInit) k8s__io__api__resource__v1__node_allocatable_overhead__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor k8s__io__api__resource__v1__node_allocatable_resource__field_descriptors[2] =
+{
+  {
+    "mapping",
+    3,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(K8s__Io__Api__Resource__V1__NodeAllocatableResource, mapping),
+    &k8s__io__api__resource__v1__node_allocatable_mapping__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "overhead",
+    4,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(K8s__Io__Api__Resource__V1__NodeAllocatableResource, overhead),
+    &k8s__io__api__resource__v1__node_allocatable_overhead__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned k8s__io__api__resource__v1__node_allocatable_resource__field_indices_by_name[] = {
+  0,   /* field[0] = mapping */
+  1,   /* field[1] = overhead */
+};
+static const ProtobufCIntRange k8s__io__api__resource__v1__node_allocatable_resource__number_ranges[1 + 1] =
+{
+  { 3, 0 },
+  { 0, 2 }
+};
+const ProtobufCMessageDescriptor k8s__io__api__resource__v1__node_allocatable_resource__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "k8s.io.api.resource.v1.NodeAllocatableResource",
+  "NodeAllocatableResource",
+  "K8s__Io__Api__Resource__V1__NodeAllocatableResource",
+  "k8s.io.api.resource.v1",
+  sizeof(K8s__Io__Api__Resource__V1__NodeAllocatableResource),
+  2,
+  k8s__io__api__resource__v1__node_allocatable_resource__field_descriptors,
+  k8s__io__api__resource__v1__node_allocatable_resource__field_indices_by_name,
+  1,  k8s__io__api__resource__v1__node_allocatable_resource__number_ranges,
+  (ProtobufCMessageInit) k8s__io__api__resource__v1__node_allocatable_resource__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
 static const ProtobufCFieldDescriptor k8s__io__api__resource__v1__opaque_device_configuration__field_descriptors[2] =
@@ -5261,7 +6108,7 @@ const ProtobufCMessageDescriptor k8s__io__api__resource__v1__resource_slice_list
   (ProtobufCMessageInit) k8s__io__api__resource__v1__resource_slice_list__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor k8s__io__api__resource__v1__resource_slice_spec__field_descriptors[8] =
+static const ProtobufCFieldDescriptor k8s__io__api__resource__v1__resource_slice_spec__field_descriptors[10] =
 {
   {
     "driver",
@@ -5359,6 +6206,30 @@ static const ProtobufCFieldDescriptor k8s__io__api__resource__v1__resource_slice
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "partitionTypeAttribute",
+    9,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_STRING,
+    0,   /* quantifier_offset */
+    offsetof(K8s__Io__Api__Resource__V1__ResourceSliceSpec, partitiontypeattribute),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "skipNodeOperations",
+    10,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_STRING,
+    offsetof(K8s__Io__Api__Resource__V1__ResourceSliceSpec, n_skipnodeoperations),
+    offsetof(K8s__Io__Api__Resource__V1__ResourceSliceSpec, skipnodeoperations),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned k8s__io__api__resource__v1__resource_slice_spec__field_indices_by_name[] = {
   4,   /* field[4] = allNodes */
@@ -5366,14 +6237,16 @@ static const unsigned k8s__io__api__resource__v1__resource_slice_spec__field_ind
   0,   /* field[0] = driver */
   2,   /* field[2] = nodeName */
   3,   /* field[3] = nodeSelector */
+  8,   /* field[8] = partitionTypeAttribute */
   6,   /* field[6] = perDeviceNodeSelection */
   1,   /* field[1] = pool */
   7,   /* field[7] = sharedCounters */
+  9,   /* field[9] = skipNodeOperations */
 };
 static const ProtobufCIntRange k8s__io__api__resource__v1__resource_slice_spec__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 8 }
+  { 0, 10 }
 };
 const ProtobufCMessageDescriptor k8s__io__api__resource__v1__resource_slice_spec__descriptor =
 {
@@ -5383,7 +6256,7 @@ const ProtobufCMessageDescriptor k8s__io__api__resource__v1__resource_slice_spec
   "K8s__Io__Api__Resource__V1__ResourceSliceSpec",
   "k8s.io.api.resource.v1",
   sizeof(K8s__Io__Api__Resource__V1__ResourceSliceSpec),
-  8,
+  10,
   k8s__io__api__resource__v1__resource_slice_spec__field_descriptors,
   k8s__io__api__resource__v1__resource_slice_spec__field_indices_by_name,
   1,  k8s__io__api__resource__v1__resource_slice_spec__number_ranges,

@@ -33,7 +33,7 @@ typedef struct K8s__Io__Api__Resource__V1__CounterSet__CountersEntry K8s__Io__Ap
 typedef struct K8s__Io__Api__Resource__V1__Device K8s__Io__Api__Resource__V1__Device;
 typedef struct K8s__Io__Api__Resource__V1__Device__AttributesEntry K8s__Io__Api__Resource__V1__Device__AttributesEntry;
 typedef struct K8s__Io__Api__Resource__V1__Device__CapacityEntry K8s__Io__Api__Resource__V1__Device__CapacityEntry;
-typedef struct K8s__Io__Api__Resource__V1__Device__NodeAllocatableResourceMappingsEntry K8s__Io__Api__Resource__V1__Device__NodeAllocatableResourceMappingsEntry;
+typedef struct K8s__Io__Api__Resource__V1__Device__NodeAllocatableResourcesEntry K8s__Io__Api__Resource__V1__Device__NodeAllocatableResourcesEntry;
 typedef struct K8s__Io__Api__Resource__V1__DeviceAllocationConfiguration K8s__Io__Api__Resource__V1__DeviceAllocationConfiguration;
 typedef struct K8s__Io__Api__Resource__V1__DeviceAllocationResult K8s__Io__Api__Resource__V1__DeviceAllocationResult;
 typedef struct K8s__Io__Api__Resource__V1__DeviceAttribute K8s__Io__Api__Resource__V1__DeviceAttribute;
@@ -48,16 +48,24 @@ typedef struct K8s__Io__Api__Resource__V1__DeviceConfiguration K8s__Io__Api__Res
 typedef struct K8s__Io__Api__Resource__V1__DeviceConstraint K8s__Io__Api__Resource__V1__DeviceConstraint;
 typedef struct K8s__Io__Api__Resource__V1__DeviceCounterConsumption K8s__Io__Api__Resource__V1__DeviceCounterConsumption;
 typedef struct K8s__Io__Api__Resource__V1__DeviceCounterConsumption__CountersEntry K8s__Io__Api__Resource__V1__DeviceCounterConsumption__CountersEntry;
+typedef struct K8s__Io__Api__Resource__V1__DeviceDerivedAttribute K8s__Io__Api__Resource__V1__DeviceDerivedAttribute;
 typedef struct K8s__Io__Api__Resource__V1__DeviceRequest K8s__Io__Api__Resource__V1__DeviceRequest;
 typedef struct K8s__Io__Api__Resource__V1__DeviceRequestAllocationResult K8s__Io__Api__Resource__V1__DeviceRequestAllocationResult;
 typedef struct K8s__Io__Api__Resource__V1__DeviceRequestAllocationResult__ConsumedCapacityEntry K8s__Io__Api__Resource__V1__DeviceRequestAllocationResult__ConsumedCapacityEntry;
 typedef struct K8s__Io__Api__Resource__V1__DeviceSelector K8s__Io__Api__Resource__V1__DeviceSelector;
 typedef struct K8s__Io__Api__Resource__V1__DeviceSubRequest K8s__Io__Api__Resource__V1__DeviceSubRequest;
 typedef struct K8s__Io__Api__Resource__V1__DeviceTaint K8s__Io__Api__Resource__V1__DeviceTaint;
+typedef struct K8s__Io__Api__Resource__V1__DeviceTaintRule K8s__Io__Api__Resource__V1__DeviceTaintRule;
+typedef struct K8s__Io__Api__Resource__V1__DeviceTaintRuleList K8s__Io__Api__Resource__V1__DeviceTaintRuleList;
+typedef struct K8s__Io__Api__Resource__V1__DeviceTaintRuleSpec K8s__Io__Api__Resource__V1__DeviceTaintRuleSpec;
+typedef struct K8s__Io__Api__Resource__V1__DeviceTaintRuleStatus K8s__Io__Api__Resource__V1__DeviceTaintRuleStatus;
+typedef struct K8s__Io__Api__Resource__V1__DeviceTaintSelector K8s__Io__Api__Resource__V1__DeviceTaintSelector;
 typedef struct K8s__Io__Api__Resource__V1__DeviceToleration K8s__Io__Api__Resource__V1__DeviceToleration;
 typedef struct K8s__Io__Api__Resource__V1__ExactDeviceRequest K8s__Io__Api__Resource__V1__ExactDeviceRequest;
 typedef struct K8s__Io__Api__Resource__V1__NetworkDeviceData K8s__Io__Api__Resource__V1__NetworkDeviceData;
-typedef struct K8s__Io__Api__Resource__V1__NodeAllocatableResourceMapping K8s__Io__Api__Resource__V1__NodeAllocatableResourceMapping;
+typedef struct K8s__Io__Api__Resource__V1__NodeAllocatableMapping K8s__Io__Api__Resource__V1__NodeAllocatableMapping;
+typedef struct K8s__Io__Api__Resource__V1__NodeAllocatableOverhead K8s__Io__Api__Resource__V1__NodeAllocatableOverhead;
+typedef struct K8s__Io__Api__Resource__V1__NodeAllocatableResource K8s__Io__Api__Resource__V1__NodeAllocatableResource;
 typedef struct K8s__Io__Api__Resource__V1__OpaqueDeviceConfiguration K8s__Io__Api__Resource__V1__OpaqueDeviceConfiguration;
 typedef struct K8s__Io__Api__Resource__V1__ResourceClaim K8s__Io__Api__Resource__V1__ResourceClaim;
 typedef struct K8s__Io__Api__Resource__V1__ResourceClaimConsumerReference K8s__Io__Api__Resource__V1__ResourceClaimConsumerReference;
@@ -307,14 +315,14 @@ struct  K8s__Io__Api__Resource__V1__Device__CapacityEntry
     , NULL, NULL }
 
 
-struct  K8s__Io__Api__Resource__V1__Device__NodeAllocatableResourceMappingsEntry
+struct  K8s__Io__Api__Resource__V1__Device__NodeAllocatableResourcesEntry
 {
   ProtobufCMessage base;
   char *key;
-  K8s__Io__Api__Resource__V1__NodeAllocatableResourceMapping *value;
+  K8s__Io__Api__Resource__V1__NodeAllocatableResource *value;
 };
-#define K8S__IO__API__RESOURCE__V1__DEVICE__NODE_ALLOCATABLE_RESOURCE_MAPPINGS_ENTRY__INIT \
- { PROTOBUF_C_MESSAGE_INIT (&k8s__io__api__resource__v1__device__node_allocatable_resource_mappings_entry__descriptor) \
+#define K8S__IO__API__RESOURCE__V1__DEVICE__NODE_ALLOCATABLE_RESOURCES_ENTRY__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&k8s__io__api__resource__v1__device__node_allocatable_resources_entry__descriptor) \
     , NULL, NULL }
 
 
@@ -384,8 +392,8 @@ struct  K8s__Io__Api__Resource__V1__Device
   /*
    * The node's own resources, such as CPU, that an allocation of the device takes.
    */
-  size_t n_nodeallocatableresourcemappings;
-  K8s__Io__Api__Resource__V1__Device__NodeAllocatableResourceMappingsEntry **nodeallocatableresourcemappings;
+  size_t n_nodeallocatableresources;
+  K8s__Io__Api__Resource__V1__Device__NodeAllocatableResourcesEntry **nodeallocatableresources;
 };
 #define K8S__IO__API__RESOURCE__V1__DEVICE__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&k8s__io__api__resource__v1__device__descriptor) \
@@ -707,10 +715,35 @@ struct  K8s__Io__Api__Resource__V1__DeviceCounterConsumption
    */
   size_t n_counters;
   K8s__Io__Api__Resource__V1__DeviceCounterConsumption__CountersEntry **counters;
+  /*
+   * Devices that share the counters are allocated together only if they have one of these groups in common.
+   */
+  size_t n_compatibilitygroups;
+  char **compatibilitygroups;
 };
 #define K8S__IO__API__RESOURCE__V1__DEVICE_COUNTER_CONSUMPTION__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&k8s__io__api__resource__v1__device_counter_consumption__descriptor) \
-    , NULL, 0,NULL }
+    , NULL, 0,NULL, 0,NULL }
+
+
+/*
+ * An attribute that a request computes from each device, for its constraints.
+ */
+struct  K8s__Io__Api__Resource__V1__DeviceDerivedAttribute
+{
+  ProtobufCMessage base;
+  /*
+   * The name by which constraints refer to it.
+   */
+  char *name;
+  /*
+   * The CEL expression that gives its value.
+   */
+  char *expression;
+};
+#define K8S__IO__API__RESOURCE__V1__DEVICE_DERIVED_ATTRIBUTE__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&k8s__io__api__resource__v1__device_derived_attribute__descriptor) \
+    , NULL, NULL }
 
 
 /*
@@ -800,10 +833,15 @@ struct  K8s__Io__Api__Resource__V1__DeviceRequestAllocationResult
    */
   size_t n_consumedcapacity;
   K8s__Io__Api__Resource__V1__DeviceRequestAllocationResult__ConsumedCapacityEntry **consumedcapacity;
+  /*
+   * The calls that the kubelet need not make to the driver for this device.
+   */
+  size_t n_skipnodeoperations;
+  char **skipnodeoperations;
 };
 #define K8S__IO__API__RESOURCE__V1__DEVICE_REQUEST_ALLOCATION_RESULT__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&k8s__io__api__resource__v1__device_request_allocation_result__descriptor) \
-    , NULL, NULL, NULL, NULL, 0, 0, 0,NULL, 0,NULL, 0,NULL, NULL, 0,NULL }
+    , NULL, NULL, NULL, NULL, 0, 0, 0,NULL, 0,NULL, 0,NULL, NULL, 0,NULL, 0,NULL }
 
 
 /*
@@ -859,10 +897,15 @@ struct  K8s__Io__Api__Resource__V1__DeviceSubRequest
    * The capacity that is needed of each device.
    */
   K8s__Io__Api__Resource__V1__CapacityRequirements *capacity;
+  /*
+   * Attributes that are computed from each device, for the claim's constraints.
+   */
+  size_t n_derivedattributes;
+  K8s__Io__Api__Resource__V1__DeviceDerivedAttribute **derivedattributes;
 };
 #define K8S__IO__API__RESOURCE__V1__DEVICE_SUB_REQUEST__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&k8s__io__api__resource__v1__device_sub_request__descriptor) \
-    , NULL, NULL, 0,NULL, NULL, 0, 0, 0,NULL, NULL }
+    , NULL, NULL, 0,NULL, NULL, 0, 0, 0,NULL, NULL, 0,NULL }
 
 
 /*
@@ -891,6 +934,112 @@ struct  K8s__Io__Api__Resource__V1__DeviceTaint
 #define K8S__IO__API__RESOURCE__V1__DEVICE_TAINT__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&k8s__io__api__resource__v1__device_taint__descriptor) \
     , NULL, NULL, NULL, NULL }
+
+
+/*
+ * Taints the selected devices without a change to their driver's ResourceSlices.
+ */
+struct  K8s__Io__Api__Resource__V1__DeviceTaintRule
+{
+  ProtobufCMessage base;
+  /*
+   * The object's name, namespace, labels, annotations and what the server keeps about it.
+   */
+  K8s__Io__Apimachinery__Pkg__Apis__Meta__V1__ObjectMeta *metadata;
+  /*
+   * The devices and the taint.
+   */
+  K8s__Io__Api__Resource__V1__DeviceTaintRuleSpec *spec;
+  /*
+   * The progress of the evictions that the rule causes.
+   */
+  K8s__Io__Api__Resource__V1__DeviceTaintRuleStatus *status;
+};
+#define K8S__IO__API__RESOURCE__V1__DEVICE_TAINT_RULE__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&k8s__io__api__resource__v1__device_taint_rule__descriptor) \
+    , NULL, NULL, NULL }
+
+
+/*
+ * A list of DeviceTaintRule objects.
+ */
+struct  K8s__Io__Api__Resource__V1__DeviceTaintRuleList
+{
+  ProtobufCMessage base;
+  /*
+   * The version of the list, and where a further page of it begins.
+   */
+  K8s__Io__Apimachinery__Pkg__Apis__Meta__V1__ListMeta *metadata;
+  /*
+   * The objects of the list.
+   */
+  size_t n_items;
+  K8s__Io__Api__Resource__V1__DeviceTaintRule **items;
+};
+#define K8S__IO__API__RESOURCE__V1__DEVICE_TAINT_RULE_LIST__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&k8s__io__api__resource__v1__device_taint_rule_list__descriptor) \
+    , NULL, 0,NULL }
+
+
+/*
+ * The settings of a DeviceTaintRule.
+ */
+struct  K8s__Io__Api__Resource__V1__DeviceTaintRuleSpec
+{
+  ProtobufCMessage base;
+  /*
+   * The devices to taint. An empty selector matches all, and a missing one none.
+   */
+  K8s__Io__Api__Resource__V1__DeviceTaintSelector *deviceselector;
+  /*
+   * The taint that they get.
+   */
+  K8s__Io__Api__Resource__V1__DeviceTaint *taint;
+};
+#define K8S__IO__API__RESOURCE__V1__DEVICE_TAINT_RULE_SPEC__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&k8s__io__api__resource__v1__device_taint_rule_spec__descriptor) \
+    , NULL, NULL }
+
+
+/*
+ * The state of a DeviceTaintRule.
+ */
+struct  K8s__Io__Api__Resource__V1__DeviceTaintRuleStatus
+{
+  ProtobufCMessage base;
+  /*
+   * The condition EvictionInProgress is true while pods remain to be evicted.
+   */
+  size_t n_conditions;
+  K8s__Io__Apimachinery__Pkg__Apis__Meta__V1__Condition **conditions;
+};
+#define K8S__IO__API__RESOURCE__V1__DEVICE_TAINT_RULE_STATUS__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&k8s__io__api__resource__v1__device_taint_rule_status__descriptor) \
+    , 0,NULL }
+
+
+/*
+ * Selects the devices that match all fields that are set.
+ */
+struct  K8s__Io__Api__Resource__V1__DeviceTaintSelector
+{
+  ProtobufCMessage base;
+  /*
+   * The name of the driver.
+   */
+  char *driver;
+  /*
+   * The name of the pool.
+   */
+  char *pool;
+  /*
+   * The name of the device.
+   */
+  char *device;
+};
+#define K8S__IO__API__RESOURCE__V1__DEVICE_TAINT_SELECTOR__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&k8s__io__api__resource__v1__device_taint_selector__descriptor) \
+    , NULL, NULL, NULL }
 
 
 /*
@@ -964,10 +1113,15 @@ struct  K8s__Io__Api__Resource__V1__ExactDeviceRequest
    * The capacity that is needed of each device.
    */
   K8s__Io__Api__Resource__V1__CapacityRequirements *capacity;
+  /*
+   * Attributes that are computed from each device, for the claim's constraints.
+   */
+  size_t n_derivedattributes;
+  K8s__Io__Api__Resource__V1__DeviceDerivedAttribute **derivedattributes;
 };
 #define K8S__IO__API__RESOURCE__V1__EXACT_DEVICE_REQUEST__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&k8s__io__api__resource__v1__exact_device_request__descriptor) \
-    , NULL, 0,NULL, NULL, 0, 0, 0, 0, 0,NULL, NULL }
+    , NULL, 0,NULL, NULL, 0, 0, 0, 0, 0,NULL, NULL, 0,NULL }
 
 
 /*
@@ -996,22 +1150,66 @@ struct  K8s__Io__Api__Resource__V1__NetworkDeviceData
 
 
 /*
- * How an allocated device counts as a resource of its node.
+ * The amount of a node's resource that a device stands for.
  */
-struct  K8s__Io__Api__Resource__V1__NodeAllocatableResourceMapping
+struct  K8s__Io__Api__Resource__V1__NodeAllocatableMapping
 {
   ProtobufCMessage base;
   /*
-   * The capacity whose consumed amount is counted. Devices are counted when it is not set.
+   * The capacity whose consumed amount is counted.
    */
   char *capacitykey;
   /*
-   * The factor for that count. It is 1 when not set.
+   * The factor for that amount.
    */
-  K8s__Io__Apimachinery__Pkg__Api__Resource__Quantity *allocationmultiplier;
+  K8s__Io__Apimachinery__Pkg__Api__Resource__Quantity *capacitymultiplier;
+  /*
+   * The amount for each device, where no capacity is counted.
+   */
+  K8s__Io__Apimachinery__Pkg__Api__Resource__Quantity *devicemultiplier;
 };
-#define K8S__IO__API__RESOURCE__V1__NODE_ALLOCATABLE_RESOURCE_MAPPING__INIT \
- { PROTOBUF_C_MESSAGE_INIT (&k8s__io__api__resource__v1__node_allocatable_resource_mapping__descriptor) \
+#define K8S__IO__API__RESOURCE__V1__NODE_ALLOCATABLE_MAPPING__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&k8s__io__api__resource__v1__node_allocatable_mapping__descriptor) \
+    , NULL, NULL, NULL }
+
+
+/*
+ * The amount of a node's resource that using a device costs.
+ */
+struct  K8s__Io__Api__Resource__V1__NodeAllocatableOverhead
+{
+  ProtobufCMessage base;
+  /*
+   * The amount for each pod.
+   */
+  K8s__Io__Apimachinery__Pkg__Api__Resource__Quantity *perpod;
+  /*
+   * The amount for each container.
+   */
+  K8s__Io__Apimachinery__Pkg__Api__Resource__Quantity *percontainer;
+};
+#define K8S__IO__API__RESOURCE__V1__NODE_ALLOCATABLE_OVERHEAD__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&k8s__io__api__resource__v1__node_allocatable_overhead__descriptor) \
+    , NULL, NULL }
+
+
+/*
+ * How an allocated device counts against one resource of its node.
+ */
+struct  K8s__Io__Api__Resource__V1__NodeAllocatableResource
+{
+  ProtobufCMessage base;
+  /*
+   * The amount that the device stands for.
+   */
+  K8s__Io__Api__Resource__V1__NodeAllocatableMapping *mapping;
+  /*
+   * The amount that using the device costs.
+   */
+  K8s__Io__Api__Resource__V1__NodeAllocatableOverhead *overhead;
+};
+#define K8S__IO__API__RESOURCE__V1__NODE_ALLOCATABLE_RESOURCE__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&k8s__io__api__resource__v1__node_allocatable_resource__descriptor) \
     , NULL, NULL }
 
 
@@ -1320,10 +1518,19 @@ struct  K8s__Io__Api__Resource__V1__ResourceSliceSpec
    */
   size_t n_sharedcounters;
   K8s__Io__Api__Resource__V1__CounterSet **sharedcounters;
+  /*
+   * The attribute whose value tells the kinds of partitions apart.
+   */
+  char *partitiontypeattribute;
+  /*
+   * The calls that the kubelet need not make to the driver for these devices.
+   */
+  size_t n_skipnodeoperations;
+  char **skipnodeoperations;
 };
 #define K8S__IO__API__RESOURCE__V1__RESOURCE_SLICE_SPEC__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&k8s__io__api__resource__v1__resource_slice_spec__descriptor) \
-    , NULL, NULL, NULL, NULL, 0, 0, 0,NULL, 0, 0, 0,NULL }
+    , NULL, NULL, NULL, NULL, 0, 0, 0,NULL, 0, 0, 0,NULL, NULL, 0,NULL }
 
 
 /* K8s__Io__Api__Resource__V1__AllocatedDeviceStatus methods */
@@ -1490,9 +1697,9 @@ void   k8s__io__api__resource__v1__device__attributes_entry__init
 /* K8s__Io__Api__Resource__V1__Device__CapacityEntry methods */
 void   k8s__io__api__resource__v1__device__capacity_entry__init
                      (K8s__Io__Api__Resource__V1__Device__CapacityEntry         *message);
-/* K8s__Io__Api__Resource__V1__Device__NodeAllocatableResourceMappingsEntry methods */
-void   k8s__io__api__resource__v1__device__node_allocatable_resource_mappings_entry__init
-                     (K8s__Io__Api__Resource__V1__Device__NodeAllocatableResourceMappingsEntry         *message);
+/* K8s__Io__Api__Resource__V1__Device__NodeAllocatableResourcesEntry methods */
+void   k8s__io__api__resource__v1__device__node_allocatable_resources_entry__init
+                     (K8s__Io__Api__Resource__V1__Device__NodeAllocatableResourcesEntry         *message);
 /* K8s__Io__Api__Resource__V1__Device methods */
 void   k8s__io__api__resource__v1__device__init
                      (K8s__Io__Api__Resource__V1__Device         *message);
@@ -1762,6 +1969,25 @@ K8s__Io__Api__Resource__V1__DeviceCounterConsumption *
 void   k8s__io__api__resource__v1__device_counter_consumption__free_unpacked
                      (K8s__Io__Api__Resource__V1__DeviceCounterConsumption *message,
                       ProtobufCAllocator *allocator);
+/* K8s__Io__Api__Resource__V1__DeviceDerivedAttribute methods */
+void   k8s__io__api__resource__v1__device_derived_attribute__init
+                     (K8s__Io__Api__Resource__V1__DeviceDerivedAttribute         *message);
+size_t k8s__io__api__resource__v1__device_derived_attribute__get_packed_size
+                     (const K8s__Io__Api__Resource__V1__DeviceDerivedAttribute   *message);
+size_t k8s__io__api__resource__v1__device_derived_attribute__pack
+                     (const K8s__Io__Api__Resource__V1__DeviceDerivedAttribute   *message,
+                      uint8_t             *out);
+size_t k8s__io__api__resource__v1__device_derived_attribute__pack_to_buffer
+                     (const K8s__Io__Api__Resource__V1__DeviceDerivedAttribute   *message,
+                      ProtobufCBuffer     *buffer);
+K8s__Io__Api__Resource__V1__DeviceDerivedAttribute *
+       k8s__io__api__resource__v1__device_derived_attribute__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data);
+void   k8s__io__api__resource__v1__device_derived_attribute__free_unpacked
+                     (K8s__Io__Api__Resource__V1__DeviceDerivedAttribute *message,
+                      ProtobufCAllocator *allocator);
 /* K8s__Io__Api__Resource__V1__DeviceRequest methods */
 void   k8s__io__api__resource__v1__device_request__init
                      (K8s__Io__Api__Resource__V1__DeviceRequest         *message);
@@ -1860,6 +2086,101 @@ K8s__Io__Api__Resource__V1__DeviceTaint *
 void   k8s__io__api__resource__v1__device_taint__free_unpacked
                      (K8s__Io__Api__Resource__V1__DeviceTaint *message,
                       ProtobufCAllocator *allocator);
+/* K8s__Io__Api__Resource__V1__DeviceTaintRule methods */
+void   k8s__io__api__resource__v1__device_taint_rule__init
+                     (K8s__Io__Api__Resource__V1__DeviceTaintRule         *message);
+size_t k8s__io__api__resource__v1__device_taint_rule__get_packed_size
+                     (const K8s__Io__Api__Resource__V1__DeviceTaintRule   *message);
+size_t k8s__io__api__resource__v1__device_taint_rule__pack
+                     (const K8s__Io__Api__Resource__V1__DeviceTaintRule   *message,
+                      uint8_t             *out);
+size_t k8s__io__api__resource__v1__device_taint_rule__pack_to_buffer
+                     (const K8s__Io__Api__Resource__V1__DeviceTaintRule   *message,
+                      ProtobufCBuffer     *buffer);
+K8s__Io__Api__Resource__V1__DeviceTaintRule *
+       k8s__io__api__resource__v1__device_taint_rule__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data);
+void   k8s__io__api__resource__v1__device_taint_rule__free_unpacked
+                     (K8s__Io__Api__Resource__V1__DeviceTaintRule *message,
+                      ProtobufCAllocator *allocator);
+/* K8s__Io__Api__Resource__V1__DeviceTaintRuleList methods */
+void   k8s__io__api__resource__v1__device_taint_rule_list__init
+                     (K8s__Io__Api__Resource__V1__DeviceTaintRuleList         *message);
+size_t k8s__io__api__resource__v1__device_taint_rule_list__get_packed_size
+                     (const K8s__Io__Api__Resource__V1__DeviceTaintRuleList   *message);
+size_t k8s__io__api__resource__v1__device_taint_rule_list__pack
+                     (const K8s__Io__Api__Resource__V1__DeviceTaintRuleList   *message,
+                      uint8_t             *out);
+size_t k8s__io__api__resource__v1__device_taint_rule_list__pack_to_buffer
+                     (const K8s__Io__Api__Resource__V1__DeviceTaintRuleList   *message,
+                      ProtobufCBuffer     *buffer);
+K8s__Io__Api__Resource__V1__DeviceTaintRuleList *
+       k8s__io__api__resource__v1__device_taint_rule_list__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data);
+void   k8s__io__api__resource__v1__device_taint_rule_list__free_unpacked
+                     (K8s__Io__Api__Resource__V1__DeviceTaintRuleList *message,
+                      ProtobufCAllocator *allocator);
+/* K8s__Io__Api__Resource__V1__DeviceTaintRuleSpec methods */
+void   k8s__io__api__resource__v1__device_taint_rule_spec__init
+                     (K8s__Io__Api__Resource__V1__DeviceTaintRuleSpec         *message);
+size_t k8s__io__api__resource__v1__device_taint_rule_spec__get_packed_size
+                     (const K8s__Io__Api__Resource__V1__DeviceTaintRuleSpec   *message);
+size_t k8s__io__api__resource__v1__device_taint_rule_spec__pack
+                     (const K8s__Io__Api__Resource__V1__DeviceTaintRuleSpec   *message,
+                      uint8_t             *out);
+size_t k8s__io__api__resource__v1__device_taint_rule_spec__pack_to_buffer
+                     (const K8s__Io__Api__Resource__V1__DeviceTaintRuleSpec   *message,
+                      ProtobufCBuffer     *buffer);
+K8s__Io__Api__Resource__V1__DeviceTaintRuleSpec *
+       k8s__io__api__resource__v1__device_taint_rule_spec__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data);
+void   k8s__io__api__resource__v1__device_taint_rule_spec__free_unpacked
+                     (K8s__Io__Api__Resource__V1__DeviceTaintRuleSpec *message,
+                      ProtobufCAllocator *allocator);
+/* K8s__Io__Api__Resource__V1__DeviceTaintRuleStatus methods */
+void   k8s__io__api__resource__v1__device_taint_rule_status__init
+                     (K8s__Io__Api__Resource__V1__DeviceTaintRuleStatus         *message);
+size_t k8s__io__api__resource__v1__device_taint_rule_status__get_packed_size
+                     (const K8s__Io__Api__Resource__V1__DeviceTaintRuleStatus   *message);
+size_t k8s__io__api__resource__v1__device_taint_rule_status__pack
+                     (const K8s__Io__Api__Resource__V1__DeviceTaintRuleStatus   *message,
+                      uint8_t             *out);
+size_t k8s__io__api__resource__v1__device_taint_rule_status__pack_to_buffer
+                     (const K8s__Io__Api__Resource__V1__DeviceTaintRuleStatus   *message,
+                      ProtobufCBuffer     *buffer);
+K8s__Io__Api__Resource__V1__DeviceTaintRuleStatus *
+       k8s__io__api__resource__v1__device_taint_rule_status__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data);
+void   k8s__io__api__resource__v1__device_taint_rule_status__free_unpacked
+                     (K8s__Io__Api__Resource__V1__DeviceTaintRuleStatus *message,
+                      ProtobufCAllocator *allocator);
+/* K8s__Io__Api__Resource__V1__DeviceTaintSelector methods */
+void   k8s__io__api__resource__v1__device_taint_selector__init
+                     (K8s__Io__Api__Resource__V1__DeviceTaintSelector         *message);
+size_t k8s__io__api__resource__v1__device_taint_selector__get_packed_size
+                     (const K8s__Io__Api__Resource__V1__DeviceTaintSelector   *message);
+size_t k8s__io__api__resource__v1__device_taint_selector__pack
+                     (const K8s__Io__Api__Resource__V1__DeviceTaintSelector   *message,
+                      uint8_t             *out);
+size_t k8s__io__api__resource__v1__device_taint_selector__pack_to_buffer
+                     (const K8s__Io__Api__Resource__V1__DeviceTaintSelector   *message,
+                      ProtobufCBuffer     *buffer);
+K8s__Io__Api__Resource__V1__DeviceTaintSelector *
+       k8s__io__api__resource__v1__device_taint_selector__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data);
+void   k8s__io__api__resource__v1__device_taint_selector__free_unpacked
+                     (K8s__Io__Api__Resource__V1__DeviceTaintSelector *message,
+                      ProtobufCAllocator *allocator);
 /* K8s__Io__Api__Resource__V1__DeviceToleration methods */
 void   k8s__io__api__resource__v1__device_toleration__init
                      (K8s__Io__Api__Resource__V1__DeviceToleration         *message);
@@ -1917,24 +2238,62 @@ K8s__Io__Api__Resource__V1__NetworkDeviceData *
 void   k8s__io__api__resource__v1__network_device_data__free_unpacked
                      (K8s__Io__Api__Resource__V1__NetworkDeviceData *message,
                       ProtobufCAllocator *allocator);
-/* K8s__Io__Api__Resource__V1__NodeAllocatableResourceMapping methods */
-void   k8s__io__api__resource__v1__node_allocatable_resource_mapping__init
-                     (K8s__Io__Api__Resource__V1__NodeAllocatableResourceMapping         *message);
-size_t k8s__io__api__resource__v1__node_allocatable_resource_mapping__get_packed_size
-                     (const K8s__Io__Api__Resource__V1__NodeAllocatableResourceMapping   *message);
-size_t k8s__io__api__resource__v1__node_allocatable_resource_mapping__pack
-                     (const K8s__Io__Api__Resource__V1__NodeAllocatableResourceMapping   *message,
+/* K8s__Io__Api__Resource__V1__NodeAllocatableMapping methods */
+void   k8s__io__api__resource__v1__node_allocatable_mapping__init
+                     (K8s__Io__Api__Resource__V1__NodeAllocatableMapping         *message);
+size_t k8s__io__api__resource__v1__node_allocatable_mapping__get_packed_size
+                     (const K8s__Io__Api__Resource__V1__NodeAllocatableMapping   *message);
+size_t k8s__io__api__resource__v1__node_allocatable_mapping__pack
+                     (const K8s__Io__Api__Resource__V1__NodeAllocatableMapping   *message,
                       uint8_t             *out);
-size_t k8s__io__api__resource__v1__node_allocatable_resource_mapping__pack_to_buffer
-                     (const K8s__Io__Api__Resource__V1__NodeAllocatableResourceMapping   *message,
+size_t k8s__io__api__resource__v1__node_allocatable_mapping__pack_to_buffer
+                     (const K8s__Io__Api__Resource__V1__NodeAllocatableMapping   *message,
                       ProtobufCBuffer     *buffer);
-K8s__Io__Api__Resource__V1__NodeAllocatableResourceMapping *
-       k8s__io__api__resource__v1__node_allocatable_resource_mapping__unpack
+K8s__Io__Api__Resource__V1__NodeAllocatableMapping *
+       k8s__io__api__resource__v1__node_allocatable_mapping__unpack
                      (ProtobufCAllocator  *allocator,
                       size_t               len,
                       const uint8_t       *data);
-void   k8s__io__api__resource__v1__node_allocatable_resource_mapping__free_unpacked
-                     (K8s__Io__Api__Resource__V1__NodeAllocatableResourceMapping *message,
+void   k8s__io__api__resource__v1__node_allocatable_mapping__free_unpacked
+                     (K8s__Io__Api__Resource__V1__NodeAllocatableMapping *message,
+                      ProtobufCAllocator *allocator);
+/* K8s__Io__Api__Resource__V1__NodeAllocatableOverhead methods */
+void   k8s__io__api__resource__v1__node_allocatable_overhead__init
+                     (K8s__Io__Api__Resource__V1__NodeAllocatableOverhead         *message);
+size_t k8s__io__api__resource__v1__node_allocatable_overhead__get_packed_size
+                     (const K8s__Io__Api__Resource__V1__NodeAllocatableOverhead   *message);
+size_t k8s__io__api__resource__v1__node_allocatable_overhead__pack
+                     (const K8s__Io__Api__Resource__V1__NodeAllocatableOverhead   *message,
+                      uint8_t             *out);
+size_t k8s__io__api__resource__v1__node_allocatable_overhead__pack_to_buffer
+                     (const K8s__Io__Api__Resource__V1__NodeAllocatableOverhead   *message,
+                      ProtobufCBuffer     *buffer);
+K8s__Io__Api__Resource__V1__NodeAllocatableOverhead *
+       k8s__io__api__resource__v1__node_allocatable_overhead__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data);
+void   k8s__io__api__resource__v1__node_allocatable_overhead__free_unpacked
+                     (K8s__Io__Api__Resource__V1__NodeAllocatableOverhead *message,
+                      ProtobufCAllocator *allocator);
+/* K8s__Io__Api__Resource__V1__NodeAllocatableResource methods */
+void   k8s__io__api__resource__v1__node_allocatable_resource__init
+                     (K8s__Io__Api__Resource__V1__NodeAllocatableResource         *message);
+size_t k8s__io__api__resource__v1__node_allocatable_resource__get_packed_size
+                     (const K8s__Io__Api__Resource__V1__NodeAllocatableResource   *message);
+size_t k8s__io__api__resource__v1__node_allocatable_resource__pack
+                     (const K8s__Io__Api__Resource__V1__NodeAllocatableResource   *message,
+                      uint8_t             *out);
+size_t k8s__io__api__resource__v1__node_allocatable_resource__pack_to_buffer
+                     (const K8s__Io__Api__Resource__V1__NodeAllocatableResource   *message,
+                      ProtobufCBuffer     *buffer);
+K8s__Io__Api__Resource__V1__NodeAllocatableResource *
+       k8s__io__api__resource__v1__node_allocatable_resource__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data);
+void   k8s__io__api__resource__v1__node_allocatable_resource__free_unpacked
+                     (K8s__Io__Api__Resource__V1__NodeAllocatableResource *message,
                       ProtobufCAllocator *allocator);
 /* K8s__Io__Api__Resource__V1__OpaqueDeviceConfiguration methods */
 void   k8s__io__api__resource__v1__opaque_device_configuration__init
@@ -2221,8 +2580,8 @@ typedef void (*K8s__Io__Api__Resource__V1__Device__AttributesEntry_Closure)
 typedef void (*K8s__Io__Api__Resource__V1__Device__CapacityEntry_Closure)
                  (const K8s__Io__Api__Resource__V1__Device__CapacityEntry *message,
                   void *closure_data);
-typedef void (*K8s__Io__Api__Resource__V1__Device__NodeAllocatableResourceMappingsEntry_Closure)
-                 (const K8s__Io__Api__Resource__V1__Device__NodeAllocatableResourceMappingsEntry *message,
+typedef void (*K8s__Io__Api__Resource__V1__Device__NodeAllocatableResourcesEntry_Closure)
+                 (const K8s__Io__Api__Resource__V1__Device__NodeAllocatableResourcesEntry *message,
                   void *closure_data);
 typedef void (*K8s__Io__Api__Resource__V1__Device_Closure)
                  (const K8s__Io__Api__Resource__V1__Device *message,
@@ -2269,6 +2628,9 @@ typedef void (*K8s__Io__Api__Resource__V1__DeviceCounterConsumption__CountersEnt
 typedef void (*K8s__Io__Api__Resource__V1__DeviceCounterConsumption_Closure)
                  (const K8s__Io__Api__Resource__V1__DeviceCounterConsumption *message,
                   void *closure_data);
+typedef void (*K8s__Io__Api__Resource__V1__DeviceDerivedAttribute_Closure)
+                 (const K8s__Io__Api__Resource__V1__DeviceDerivedAttribute *message,
+                  void *closure_data);
 typedef void (*K8s__Io__Api__Resource__V1__DeviceRequest_Closure)
                  (const K8s__Io__Api__Resource__V1__DeviceRequest *message,
                   void *closure_data);
@@ -2287,6 +2649,21 @@ typedef void (*K8s__Io__Api__Resource__V1__DeviceSubRequest_Closure)
 typedef void (*K8s__Io__Api__Resource__V1__DeviceTaint_Closure)
                  (const K8s__Io__Api__Resource__V1__DeviceTaint *message,
                   void *closure_data);
+typedef void (*K8s__Io__Api__Resource__V1__DeviceTaintRule_Closure)
+                 (const K8s__Io__Api__Resource__V1__DeviceTaintRule *message,
+                  void *closure_data);
+typedef void (*K8s__Io__Api__Resource__V1__DeviceTaintRuleList_Closure)
+                 (const K8s__Io__Api__Resource__V1__DeviceTaintRuleList *message,
+                  void *closure_data);
+typedef void (*K8s__Io__Api__Resource__V1__DeviceTaintRuleSpec_Closure)
+                 (const K8s__Io__Api__Resource__V1__DeviceTaintRuleSpec *message,
+                  void *closure_data);
+typedef void (*K8s__Io__Api__Resource__V1__DeviceTaintRuleStatus_Closure)
+                 (const K8s__Io__Api__Resource__V1__DeviceTaintRuleStatus *message,
+                  void *closure_data);
+typedef void (*K8s__Io__Api__Resource__V1__DeviceTaintSelector_Closure)
+                 (const K8s__Io__Api__Resource__V1__DeviceTaintSelector *message,
+                  void *closure_data);
 typedef void (*K8s__Io__Api__Resource__V1__DeviceToleration_Closure)
                  (const K8s__Io__Api__Resource__V1__DeviceToleration *message,
                   void *closure_data);
@@ -2296,8 +2673,14 @@ typedef void (*K8s__Io__Api__Resource__V1__ExactDeviceRequest_Closure)
 typedef void (*K8s__Io__Api__Resource__V1__NetworkDeviceData_Closure)
                  (const K8s__Io__Api__Resource__V1__NetworkDeviceData *message,
                   void *closure_data);
-typedef void (*K8s__Io__Api__Resource__V1__NodeAllocatableResourceMapping_Closure)
-                 (const K8s__Io__Api__Resource__V1__NodeAllocatableResourceMapping *message,
+typedef void (*K8s__Io__Api__Resource__V1__NodeAllocatableMapping_Closure)
+                 (const K8s__Io__Api__Resource__V1__NodeAllocatableMapping *message,
+                  void *closure_data);
+typedef void (*K8s__Io__Api__Resource__V1__NodeAllocatableOverhead_Closure)
+                 (const K8s__Io__Api__Resource__V1__NodeAllocatableOverhead *message,
+                  void *closure_data);
+typedef void (*K8s__Io__Api__Resource__V1__NodeAllocatableResource_Closure)
+                 (const K8s__Io__Api__Resource__V1__NodeAllocatableResource *message,
                   void *closure_data);
 typedef void (*K8s__Io__Api__Resource__V1__OpaqueDeviceConfiguration_Closure)
                  (const K8s__Io__Api__Resource__V1__OpaqueDeviceConfiguration *message,
@@ -2357,7 +2740,7 @@ extern const ProtobufCMessageDescriptor k8s__io__api__resource__v1__counter_set_
 extern const ProtobufCMessageDescriptor k8s__io__api__resource__v1__device__descriptor;
 extern const ProtobufCMessageDescriptor k8s__io__api__resource__v1__device__attributes_entry__descriptor;
 extern const ProtobufCMessageDescriptor k8s__io__api__resource__v1__device__capacity_entry__descriptor;
-extern const ProtobufCMessageDescriptor k8s__io__api__resource__v1__device__node_allocatable_resource_mappings_entry__descriptor;
+extern const ProtobufCMessageDescriptor k8s__io__api__resource__v1__device__node_allocatable_resources_entry__descriptor;
 extern const ProtobufCMessageDescriptor k8s__io__api__resource__v1__device_allocation_configuration__descriptor;
 extern const ProtobufCMessageDescriptor k8s__io__api__resource__v1__device_allocation_result__descriptor;
 extern const ProtobufCMessageDescriptor k8s__io__api__resource__v1__device_attribute__descriptor;
@@ -2372,16 +2755,24 @@ extern const ProtobufCMessageDescriptor k8s__io__api__resource__v1__device_confi
 extern const ProtobufCMessageDescriptor k8s__io__api__resource__v1__device_constraint__descriptor;
 extern const ProtobufCMessageDescriptor k8s__io__api__resource__v1__device_counter_consumption__descriptor;
 extern const ProtobufCMessageDescriptor k8s__io__api__resource__v1__device_counter_consumption__counters_entry__descriptor;
+extern const ProtobufCMessageDescriptor k8s__io__api__resource__v1__device_derived_attribute__descriptor;
 extern const ProtobufCMessageDescriptor k8s__io__api__resource__v1__device_request__descriptor;
 extern const ProtobufCMessageDescriptor k8s__io__api__resource__v1__device_request_allocation_result__descriptor;
 extern const ProtobufCMessageDescriptor k8s__io__api__resource__v1__device_request_allocation_result__consumed_capacity_entry__descriptor;
 extern const ProtobufCMessageDescriptor k8s__io__api__resource__v1__device_selector__descriptor;
 extern const ProtobufCMessageDescriptor k8s__io__api__resource__v1__device_sub_request__descriptor;
 extern const ProtobufCMessageDescriptor k8s__io__api__resource__v1__device_taint__descriptor;
+extern const ProtobufCMessageDescriptor k8s__io__api__resource__v1__device_taint_rule__descriptor;
+extern const ProtobufCMessageDescriptor k8s__io__api__resource__v1__device_taint_rule_list__descriptor;
+extern const ProtobufCMessageDescriptor k8s__io__api__resource__v1__device_taint_rule_spec__descriptor;
+extern const ProtobufCMessageDescriptor k8s__io__api__resource__v1__device_taint_rule_status__descriptor;
+extern const ProtobufCMessageDescriptor k8s__io__api__resource__v1__device_taint_selector__descriptor;
 extern const ProtobufCMessageDescriptor k8s__io__api__resource__v1__device_toleration__descriptor;
 extern const ProtobufCMessageDescriptor k8s__io__api__resource__v1__exact_device_request__descriptor;
 extern const ProtobufCMessageDescriptor k8s__io__api__resource__v1__network_device_data__descriptor;
-extern const ProtobufCMessageDescriptor k8s__io__api__resource__v1__node_allocatable_resource_mapping__descriptor;
+extern const ProtobufCMessageDescriptor k8s__io__api__resource__v1__node_allocatable_mapping__descriptor;
+extern const ProtobufCMessageDescriptor k8s__io__api__resource__v1__node_allocatable_overhead__descriptor;
+extern const ProtobufCMessageDescriptor k8s__io__api__resource__v1__node_allocatable_resource__descriptor;
 extern const ProtobufCMessageDescriptor k8s__io__api__resource__v1__opaque_device_configuration__descriptor;
 extern const ProtobufCMessageDescriptor k8s__io__api__resource__v1__resource_claim__descriptor;
 extern const ProtobufCMessageDescriptor k8s__io__api__resource__v1__resource_claim_consumer_reference__descriptor;

@@ -109,10 +109,10 @@ void   k8s__io__api__resource__v1beta1__basic_device__capacity_entry__init
   static const K8s__Io__Api__Resource__V1beta1__BasicDevice__CapacityEntry init_value = K8S__IO__API__RESOURCE__V1BETA1__BASIC_DEVICE__CAPACITY_ENTRY__INIT;
   *message = init_value;
 }
-void   k8s__io__api__resource__v1beta1__basic_device__node_allocatable_resource_mappings_entry__init
-                     (K8s__Io__Api__Resource__V1beta1__BasicDevice__NodeAllocatableResourceMappingsEntry         *message)
+void   k8s__io__api__resource__v1beta1__basic_device__node_allocatable_resources_entry__init
+                     (K8s__Io__Api__Resource__V1beta1__BasicDevice__NodeAllocatableResourcesEntry         *message)
 {
-  static const K8s__Io__Api__Resource__V1beta1__BasicDevice__NodeAllocatableResourceMappingsEntry init_value = K8S__IO__API__RESOURCE__V1BETA1__BASIC_DEVICE__NODE_ALLOCATABLE_RESOURCE_MAPPINGS_ENTRY__INIT;
+  static const K8s__Io__Api__Resource__V1beta1__BasicDevice__NodeAllocatableResourcesEntry init_value = K8S__IO__API__RESOURCE__V1BETA1__BASIC_DEVICE__NODE_ALLOCATABLE_RESOURCES_ENTRY__INIT;
   *message = init_value;
 }
 void   k8s__io__api__resource__v1beta1__basic_device__init
@@ -1078,6 +1078,51 @@ void   k8s__io__api__resource__v1beta1__device_counter_consumption__free_unpacke
   assert(message->base.descriptor == &k8s__io__api__resource__v1beta1__device_counter_consumption__descriptor);
   protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
 }
+void   k8s__io__api__resource__v1beta1__device_derived_attribute__init
+                     (K8s__Io__Api__Resource__V1beta1__DeviceDerivedAttribute         *message)
+{
+  static const K8s__Io__Api__Resource__V1beta1__DeviceDerivedAttribute init_value = K8S__IO__API__RESOURCE__V1BETA1__DEVICE_DERIVED_ATTRIBUTE__INIT;
+  *message = init_value;
+}
+size_t k8s__io__api__resource__v1beta1__device_derived_attribute__get_packed_size
+                     (const K8s__Io__Api__Resource__V1beta1__DeviceDerivedAttribute *message)
+{
+  assert(message->base.descriptor == &k8s__io__api__resource__v1beta1__device_derived_attribute__descriptor);
+  return protobuf_c_message_get_packed_size ((const ProtobufCMessage*)(message));
+}
+size_t k8s__io__api__resource__v1beta1__device_derived_attribute__pack
+                     (const K8s__Io__Api__Resource__V1beta1__DeviceDerivedAttribute *message,
+                      uint8_t       *out)
+{
+  assert(message->base.descriptor == &k8s__io__api__resource__v1beta1__device_derived_attribute__descriptor);
+  return protobuf_c_message_pack ((const ProtobufCMessage*)message, out);
+}
+size_t k8s__io__api__resource__v1beta1__device_derived_attribute__pack_to_buffer
+                     (const K8s__Io__Api__Resource__V1beta1__DeviceDerivedAttribute *message,
+                      ProtobufCBuffer *buffer)
+{
+  assert(message->base.descriptor == &k8s__io__api__resource__v1beta1__device_derived_attribute__descriptor);
+  return protobuf_c_message_pack_to_buffer ((const ProtobufCMessage*)message, buffer);
+}
+K8s__Io__Api__Resource__V1beta1__DeviceDerivedAttribute *
+       k8s__io__api__resource__v1beta1__device_derived_attribute__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data)
+{
+  return (K8s__Io__Api__Resource__V1beta1__DeviceDerivedAttribute *)
+     protobuf_c_message_unpack (&k8s__io__api__resource__v1beta1__device_derived_attribute__descriptor,
+                                allocator, len, data);
+}
+void   k8s__io__api__resource__v1beta1__device_derived_attribute__free_unpacked
+                     (K8s__Io__Api__Resource__V1beta1__DeviceDerivedAttribute *message,
+                      ProtobufCAllocator *allocator)
+{
+  if(!message)
+    return;
+  assert(message->base.descriptor == &k8s__io__api__resource__v1beta1__device_derived_attribute__descriptor);
+  protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
+}
 void   k8s__io__api__resource__v1beta1__device_request__init
                      (K8s__Io__Api__Resource__V1beta1__DeviceRequest         *message)
 {
@@ -1399,49 +1444,139 @@ void   k8s__io__api__resource__v1beta1__network_device_data__free_unpacked
   assert(message->base.descriptor == &k8s__io__api__resource__v1beta1__network_device_data__descriptor);
   protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
 }
-void   k8s__io__api__resource__v1beta1__node_allocatable_resource_mapping__init
-                     (K8s__Io__Api__Resource__V1beta1__NodeAllocatableResourceMapping         *message)
+void   k8s__io__api__resource__v1beta1__node_allocatable_mapping__init
+                     (K8s__Io__Api__Resource__V1beta1__NodeAllocatableMapping         *message)
 {
-  static const K8s__Io__Api__Resource__V1beta1__NodeAllocatableResourceMapping init_value = K8S__IO__API__RESOURCE__V1BETA1__NODE_ALLOCATABLE_RESOURCE_MAPPING__INIT;
+  static const K8s__Io__Api__Resource__V1beta1__NodeAllocatableMapping init_value = K8S__IO__API__RESOURCE__V1BETA1__NODE_ALLOCATABLE_MAPPING__INIT;
   *message = init_value;
 }
-size_t k8s__io__api__resource__v1beta1__node_allocatable_resource_mapping__get_packed_size
-                     (const K8s__Io__Api__Resource__V1beta1__NodeAllocatableResourceMapping *message)
+size_t k8s__io__api__resource__v1beta1__node_allocatable_mapping__get_packed_size
+                     (const K8s__Io__Api__Resource__V1beta1__NodeAllocatableMapping *message)
 {
-  assert(message->base.descriptor == &k8s__io__api__resource__v1beta1__node_allocatable_resource_mapping__descriptor);
+  assert(message->base.descriptor == &k8s__io__api__resource__v1beta1__node_allocatable_mapping__descriptor);
   return protobuf_c_message_get_packed_size ((const ProtobufCMessage*)(message));
 }
-size_t k8s__io__api__resource__v1beta1__node_allocatable_resource_mapping__pack
-                     (const K8s__Io__Api__Resource__V1beta1__NodeAllocatableResourceMapping *message,
+size_t k8s__io__api__resource__v1beta1__node_allocatable_mapping__pack
+                     (const K8s__Io__Api__Resource__V1beta1__NodeAllocatableMapping *message,
                       uint8_t       *out)
 {
-  assert(message->base.descriptor == &k8s__io__api__resource__v1beta1__node_allocatable_resource_mapping__descriptor);
+  assert(message->base.descriptor == &k8s__io__api__resource__v1beta1__node_allocatable_mapping__descriptor);
   return protobuf_c_message_pack ((const ProtobufCMessage*)message, out);
 }
-size_t k8s__io__api__resource__v1beta1__node_allocatable_resource_mapping__pack_to_buffer
-                     (const K8s__Io__Api__Resource__V1beta1__NodeAllocatableResourceMapping *message,
+size_t k8s__io__api__resource__v1beta1__node_allocatable_mapping__pack_to_buffer
+                     (const K8s__Io__Api__Resource__V1beta1__NodeAllocatableMapping *message,
                       ProtobufCBuffer *buffer)
 {
-  assert(message->base.descriptor == &k8s__io__api__resource__v1beta1__node_allocatable_resource_mapping__descriptor);
+  assert(message->base.descriptor == &k8s__io__api__resource__v1beta1__node_allocatable_mapping__descriptor);
   return protobuf_c_message_pack_to_buffer ((const ProtobufCMessage*)message, buffer);
 }
-K8s__Io__Api__Resource__V1beta1__NodeAllocatableResourceMapping *
-       k8s__io__api__resource__v1beta1__node_allocatable_resource_mapping__unpack
+K8s__Io__Api__Resource__V1beta1__NodeAllocatableMapping *
+       k8s__io__api__resource__v1beta1__node_allocatable_mapping__unpack
                      (ProtobufCAllocator  *allocator,
                       size_t               len,
                       const uint8_t       *data)
 {
-  return (K8s__Io__Api__Resource__V1beta1__NodeAllocatableResourceMapping *)
-     protobuf_c_message_unpack (&k8s__io__api__resource__v1beta1__node_allocatable_resource_mapping__descriptor,
+  return (K8s__Io__Api__Resource__V1beta1__NodeAllocatableMapping *)
+     protobuf_c_message_unpack (&k8s__io__api__resource__v1beta1__node_allocatable_mapping__descriptor,
                                 allocator, len, data);
 }
-void   k8s__io__api__resource__v1beta1__node_allocatable_resource_mapping__free_unpacked
-                     (K8s__Io__Api__Resource__V1beta1__NodeAllocatableResourceMapping *message,
+void   k8s__io__api__resource__v1beta1__node_allocatable_mapping__free_unpacked
+                     (K8s__Io__Api__Resource__V1beta1__NodeAllocatableMapping *message,
                       ProtobufCAllocator *allocator)
 {
   if(!message)
     return;
-  assert(message->base.descriptor == &k8s__io__api__resource__v1beta1__node_allocatable_resource_mapping__descriptor);
+  assert(message->base.descriptor == &k8s__io__api__resource__v1beta1__node_allocatable_mapping__descriptor);
+  protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
+}
+void   k8s__io__api__resource__v1beta1__node_allocatable_overhead__init
+                     (K8s__Io__Api__Resource__V1beta1__NodeAllocatableOverhead         *message)
+{
+  static const K8s__Io__Api__Resource__V1beta1__NodeAllocatableOverhead init_value = K8S__IO__API__RESOURCE__V1BETA1__NODE_ALLOCATABLE_OVERHEAD__INIT;
+  *message = init_value;
+}
+size_t k8s__io__api__resource__v1beta1__node_allocatable_overhead__get_packed_size
+                     (const K8s__Io__Api__Resource__V1beta1__NodeAllocatableOverhead *message)
+{
+  assert(message->base.descriptor == &k8s__io__api__resource__v1beta1__node_allocatable_overhead__descriptor);
+  return protobuf_c_message_get_packed_size ((const ProtobufCMessage*)(message));
+}
+size_t k8s__io__api__resource__v1beta1__node_allocatable_overhead__pack
+                     (const K8s__Io__Api__Resource__V1beta1__NodeAllocatableOverhead *message,
+                      uint8_t       *out)
+{
+  assert(message->base.descriptor == &k8s__io__api__resource__v1beta1__node_allocatable_overhead__descriptor);
+  return protobuf_c_message_pack ((const ProtobufCMessage*)message, out);
+}
+size_t k8s__io__api__resource__v1beta1__node_allocatable_overhead__pack_to_buffer
+                     (const K8s__Io__Api__Resource__V1beta1__NodeAllocatableOverhead *message,
+                      ProtobufCBuffer *buffer)
+{
+  assert(message->base.descriptor == &k8s__io__api__resource__v1beta1__node_allocatable_overhead__descriptor);
+  return protobuf_c_message_pack_to_buffer ((const ProtobufCMessage*)message, buffer);
+}
+K8s__Io__Api__Resource__V1beta1__NodeAllocatableOverhead *
+       k8s__io__api__resource__v1beta1__node_allocatable_overhead__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data)
+{
+  return (K8s__Io__Api__Resource__V1beta1__NodeAllocatableOverhead *)
+     protobuf_c_message_unpack (&k8s__io__api__resource__v1beta1__node_allocatable_overhead__descriptor,
+                                allocator, len, data);
+}
+void   k8s__io__api__resource__v1beta1__node_allocatable_overhead__free_unpacked
+                     (K8s__Io__Api__Resource__V1beta1__NodeAllocatableOverhead *message,
+                      ProtobufCAllocator *allocator)
+{
+  if(!message)
+    return;
+  assert(message->base.descriptor == &k8s__io__api__resource__v1beta1__node_allocatable_overhead__descriptor);
+  protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
+}
+void   k8s__io__api__resource__v1beta1__node_allocatable_resource__init
+                     (K8s__Io__Api__Resource__V1beta1__NodeAllocatableResource         *message)
+{
+  static const K8s__Io__Api__Resource__V1beta1__NodeAllocatableResource init_value = K8S__IO__API__RESOURCE__V1BETA1__NODE_ALLOCATABLE_RESOURCE__INIT;
+  *message = init_value;
+}
+size_t k8s__io__api__resource__v1beta1__node_allocatable_resource__get_packed_size
+                     (const K8s__Io__Api__Resource__V1beta1__NodeAllocatableResource *message)
+{
+  assert(message->base.descriptor == &k8s__io__api__resource__v1beta1__node_allocatable_resource__descriptor);
+  return protobuf_c_message_get_packed_size ((const ProtobufCMessage*)(message));
+}
+size_t k8s__io__api__resource__v1beta1__node_allocatable_resource__pack
+                     (const K8s__Io__Api__Resource__V1beta1__NodeAllocatableResource *message,
+                      uint8_t       *out)
+{
+  assert(message->base.descriptor == &k8s__io__api__resource__v1beta1__node_allocatable_resource__descriptor);
+  return protobuf_c_message_pack ((const ProtobufCMessage*)message, out);
+}
+size_t k8s__io__api__resource__v1beta1__node_allocatable_resource__pack_to_buffer
+                     (const K8s__Io__Api__Resource__V1beta1__NodeAllocatableResource *message,
+                      ProtobufCBuffer *buffer)
+{
+  assert(message->base.descriptor == &k8s__io__api__resource__v1beta1__node_allocatable_resource__descriptor);
+  return protobuf_c_message_pack_to_buffer ((const ProtobufCMessage*)message, buffer);
+}
+K8s__Io__Api__Resource__V1beta1__NodeAllocatableResource *
+       k8s__io__api__resource__v1beta1__node_allocatable_resource__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data)
+{
+  return (K8s__Io__Api__Resource__V1beta1__NodeAllocatableResource *)
+     protobuf_c_message_unpack (&k8s__io__api__resource__v1beta1__node_allocatable_resource__descriptor,
+                                allocator, len, data);
+}
+void   k8s__io__api__resource__v1beta1__node_allocatable_resource__free_unpacked
+                     (K8s__Io__Api__Resource__V1beta1__NodeAllocatableResource *message,
+                      ProtobufCAllocator *allocator)
+{
+  if(!message)
+    return;
+  assert(message->base.descriptor == &k8s__io__api__resource__v1beta1__node_allocatable_resource__descriptor);
   protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
 }
 void   k8s__io__api__resource__v1beta1__opaque_device_configuration__init
@@ -2313,7 +2448,7 @@ const ProtobufCMessageDescriptor k8s__io__api__resource__v1beta1__basic_device__
   (ProtobufCMessageInit) k8s__io__api__resource__v1beta1__basic_device__capacity_entry__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor k8s__io__api__resource__v1beta1__basic_device__node_allocatable_resource_mappings_entry__field_descriptors[2] =
+static const ProtobufCFieldDescriptor k8s__io__api__resource__v1beta1__basic_device__node_allocatable_resources_entry__field_descriptors[2] =
 {
   {
     "key",
@@ -2321,7 +2456,7 @@ static const ProtobufCFieldDescriptor k8s__io__api__resource__v1beta1__basic_dev
     PROTOBUF_C_LABEL_OPTIONAL,
     PROTOBUF_C_TYPE_STRING,
     0,   /* quantifier_offset */
-    offsetof(K8s__Io__Api__Resource__V1beta1__BasicDevice__NodeAllocatableResourceMappingsEntry, key),
+    offsetof(K8s__Io__Api__Resource__V1beta1__BasicDevice__NodeAllocatableResourcesEntry, key),
     NULL,
     NULL,
     0,             /* flags */
@@ -2333,35 +2468,35 @@ static const ProtobufCFieldDescriptor k8s__io__api__resource__v1beta1__basic_dev
     PROTOBUF_C_LABEL_OPTIONAL,
     PROTOBUF_C_TYPE_MESSAGE,
     0,   /* quantifier_offset */
-    offsetof(K8s__Io__Api__Resource__V1beta1__BasicDevice__NodeAllocatableResourceMappingsEntry, value),
-    &k8s__io__api__resource__v1beta1__node_allocatable_resource_mapping__descriptor,
+    offsetof(K8s__Io__Api__Resource__V1beta1__BasicDevice__NodeAllocatableResourcesEntry, value),
+    &k8s__io__api__resource__v1beta1__node_allocatable_resource__descriptor,
     NULL,
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
 };
-static const unsigned k8s__io__api__resource__v1beta1__basic_device__node_allocatable_resource_mappings_entry__field_indices_by_name[] = {
+static const unsigned k8s__io__api__resource__v1beta1__basic_device__node_allocatable_resources_entry__field_indices_by_name[] = {
   0,   /* field[0] = key */
   1,   /* field[1] = value */
 };
-static const ProtobufCIntRange k8s__io__api__resource__v1beta1__basic_device__node_allocatable_resource_mappings_entry__number_ranges[1 + 1] =
+static const ProtobufCIntRange k8s__io__api__resource__v1beta1__basic_device__node_allocatable_resources_entry__number_ranges[1 + 1] =
 {
   { 1, 0 },
   { 0, 2 }
 };
-const ProtobufCMessageDescriptor k8s__io__api__resource__v1beta1__basic_device__node_allocatable_resource_mappings_entry__descriptor =
+const ProtobufCMessageDescriptor k8s__io__api__resource__v1beta1__basic_device__node_allocatable_resources_entry__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
-  "k8s.io.api.resource.v1beta1.BasicDevice.NodeAllocatableResourceMappingsEntry",
-  "NodeAllocatableResourceMappingsEntry",
-  "K8s__Io__Api__Resource__V1beta1__BasicDevice__NodeAllocatableResourceMappingsEntry",
+  "k8s.io.api.resource.v1beta1.BasicDevice.NodeAllocatableResourcesEntry",
+  "NodeAllocatableResourcesEntry",
+  "K8s__Io__Api__Resource__V1beta1__BasicDevice__NodeAllocatableResourcesEntry",
   "k8s.io.api.resource.v1beta1",
-  sizeof(K8s__Io__Api__Resource__V1beta1__BasicDevice__NodeAllocatableResourceMappingsEntry),
+  sizeof(K8s__Io__Api__Resource__V1beta1__BasicDevice__NodeAllocatableResourcesEntry),
   2,
-  k8s__io__api__resource__v1beta1__basic_device__node_allocatable_resource_mappings_entry__field_descriptors,
-  k8s__io__api__resource__v1beta1__basic_device__node_allocatable_resource_mappings_entry__field_indices_by_name,
-  1,  k8s__io__api__resource__v1beta1__basic_device__node_allocatable_resource_mappings_entry__number_ranges,
-  (ProtobufCMessageInit) k8s__io__api__resource__v1beta1__basic_device__node_allocatable_resource_mappings_entry__init,
+  k8s__io__api__resource__v1beta1__basic_device__node_allocatable_resources_entry__field_descriptors,
+  k8s__io__api__resource__v1beta1__basic_device__node_allocatable_resources_entry__field_indices_by_name,
+  1,  k8s__io__api__resource__v1beta1__basic_device__node_allocatable_resources_entry__number_ranges,
+  (ProtobufCMessageInit) k8s__io__api__resource__v1beta1__basic_device__node_allocatable_resources_entry__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
 static const ProtobufCFieldDescriptor k8s__io__api__resource__v1beta1__basic_device__field_descriptors[12] =
@@ -2499,13 +2634,13 @@ static const ProtobufCFieldDescriptor k8s__io__api__resource__v1beta1__basic_dev
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
   {
-    "nodeAllocatableResourceMappings",
-    12,
+    "nodeAllocatableResources",
+    14,
     PROTOBUF_C_LABEL_REPEATED,
     PROTOBUF_C_TYPE_MESSAGE,
-    offsetof(K8s__Io__Api__Resource__V1beta1__BasicDevice, n_nodeallocatableresourcemappings),
-    offsetof(K8s__Io__Api__Resource__V1beta1__BasicDevice, nodeallocatableresourcemappings),
-    &k8s__io__api__resource__v1beta1__basic_device__node_allocatable_resource_mappings_entry__descriptor,
+    offsetof(K8s__Io__Api__Resource__V1beta1__BasicDevice, n_nodeallocatableresources),
+    offsetof(K8s__Io__Api__Resource__V1beta1__BasicDevice, nodeallocatableresources),
+    &k8s__io__api__resource__v1beta1__basic_device__node_allocatable_resources_entry__descriptor,
     NULL,
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
@@ -2520,14 +2655,15 @@ static const unsigned k8s__io__api__resource__v1beta1__basic_device__field_indic
   7,   /* field[7] = bindsToNode */
   1,   /* field[1] = capacity */
   2,   /* field[2] = consumesCounters */
-  11,   /* field[11] = nodeAllocatableResourceMappings */
+  11,   /* field[11] = nodeAllocatableResources */
   3,   /* field[3] = nodeName */
   4,   /* field[4] = nodeSelector */
   6,   /* field[6] = taints */
 };
-static const ProtobufCIntRange k8s__io__api__resource__v1beta1__basic_device__number_ranges[1 + 1] =
+static const ProtobufCIntRange k8s__io__api__resource__v1beta1__basic_device__number_ranges[2 + 1] =
 {
   { 1, 0 },
+  { 14, 11 },
   { 0, 12 }
 };
 const ProtobufCMessageDescriptor k8s__io__api__resource__v1beta1__basic_device__descriptor =
@@ -2541,7 +2677,7 @@ const ProtobufCMessageDescriptor k8s__io__api__resource__v1beta1__basic_device__
   12,
   k8s__io__api__resource__v1beta1__basic_device__field_descriptors,
   k8s__io__api__resource__v1beta1__basic_device__field_indices_by_name,
-  1,  k8s__io__api__resource__v1beta1__basic_device__number_ranges,
+  2,  k8s__io__api__resource__v1beta1__basic_device__number_ranges,
   (ProtobufCMessageInit) k8s__io__api__resource__v1beta1__basic_device__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
@@ -3760,7 +3896,7 @@ const ProtobufCMessageDescriptor k8s__io__api__resource__v1beta1__device_counter
   (ProtobufCMessageInit) k8s__io__api__resource__v1beta1__device_counter_consumption__counters_entry__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor k8s__io__api__resource__v1beta1__device_counter_consumption__field_descriptors[2] =
+static const ProtobufCFieldDescriptor k8s__io__api__resource__v1beta1__device_counter_consumption__field_descriptors[3] =
 {
   {
     "counterSet",
@@ -3786,15 +3922,28 @@ static const ProtobufCFieldDescriptor k8s__io__api__resource__v1beta1__device_co
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "compatibilityGroups",
+    3,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_STRING,
+    offsetof(K8s__Io__Api__Resource__V1beta1__DeviceCounterConsumption, n_compatibilitygroups),
+    offsetof(K8s__Io__Api__Resource__V1beta1__DeviceCounterConsumption, compatibilitygroups),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned k8s__io__api__resource__v1beta1__device_counter_consumption__field_indices_by_name[] = {
+  2,   /* field[2] = compatibilityGroups */
   0,   /* field[0] = counterSet */
   1,   /* field[1] = counters */
 };
 static const ProtobufCIntRange k8s__io__api__resource__v1beta1__device_counter_consumption__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 2 }
+  { 0, 3 }
 };
 const ProtobufCMessageDescriptor k8s__io__api__resource__v1beta1__device_counter_consumption__descriptor =
 {
@@ -3804,14 +3953,65 @@ const ProtobufCMessageDescriptor k8s__io__api__resource__v1beta1__device_counter
   "K8s__Io__Api__Resource__V1beta1__DeviceCounterConsumption",
   "k8s.io.api.resource.v1beta1",
   sizeof(K8s__Io__Api__Resource__V1beta1__DeviceCounterConsumption),
-  2,
+  3,
   k8s__io__api__resource__v1beta1__device_counter_consumption__field_descriptors,
   k8s__io__api__resource__v1beta1__device_counter_consumption__field_indices_by_name,
   1,  k8s__io__api__resource__v1beta1__device_counter_consumption__number_ranges,
   (ProtobufCMessageInit) k8s__io__api__resource__v1beta1__device_counter_consumption__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor k8s__io__api__resource__v1beta1__device_request__field_descriptors[9] =
+static const ProtobufCFieldDescriptor k8s__io__api__resource__v1beta1__device_derived_attribute__field_descriptors[2] =
+{
+  {
+    "name",
+    1,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_STRING,
+    0,   /* quantifier_offset */
+    offsetof(K8s__Io__Api__Resource__V1beta1__DeviceDerivedAttribute, name),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "expression",
+    2,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_STRING,
+    0,   /* quantifier_offset */
+    offsetof(K8s__Io__Api__Resource__V1beta1__DeviceDerivedAttribute, expression),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned k8s__io__api__resource__v1beta1__device_derived_attribute__field_indices_by_name[] = {
+  1,   /* field[1] = expression */
+  0,   /* field[0] = name */
+};
+static const ProtobufCIntRange k8s__io__api__resource__v1beta1__device_derived_attribute__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 2 }
+};
+const ProtobufCMessageDescriptor k8s__io__api__resource__v1beta1__device_derived_attribute__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "k8s.io.api.resource.v1beta1.DeviceDerivedAttribute",
+  "DeviceDerivedAttribute",
+  "K8s__Io__Api__Resource__V1beta1__DeviceDerivedAttribute",
+  "k8s.io.api.resource.v1beta1",
+  sizeof(K8s__Io__Api__Resource__V1beta1__DeviceDerivedAttribute),
+  2,
+  k8s__io__api__resource__v1beta1__device_derived_attribute__field_descriptors,
+  k8s__io__api__resource__v1beta1__device_derived_attribute__field_indices_by_name,
+  1,  k8s__io__api__resource__v1beta1__device_derived_attribute__number_ranges,
+  (ProtobufCMessageInit) k8s__io__api__resource__v1beta1__device_derived_attribute__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor k8s__io__api__resource__v1beta1__device_request__field_descriptors[10] =
 {
   {
     "name",
@@ -3921,12 +4121,25 @@ static const ProtobufCFieldDescriptor k8s__io__api__resource__v1beta1__device_re
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "derivedAttributes",
+    10,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(K8s__Io__Api__Resource__V1beta1__DeviceRequest, n_derivedattributes),
+    offsetof(K8s__Io__Api__Resource__V1beta1__DeviceRequest, derivedattributes),
+    &k8s__io__api__resource__v1beta1__device_derived_attribute__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned k8s__io__api__resource__v1beta1__device_request__field_indices_by_name[] = {
   5,   /* field[5] = adminAccess */
   3,   /* field[3] = allocationMode */
   8,   /* field[8] = capacity */
   4,   /* field[4] = count */
+  9,   /* field[9] = derivedAttributes */
   1,   /* field[1] = deviceClassName */
   6,   /* field[6] = firstAvailable */
   0,   /* field[0] = name */
@@ -3936,7 +4149,7 @@ static const unsigned k8s__io__api__resource__v1beta1__device_request__field_ind
 static const ProtobufCIntRange k8s__io__api__resource__v1beta1__device_request__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 9 }
+  { 0, 10 }
 };
 const ProtobufCMessageDescriptor k8s__io__api__resource__v1beta1__device_request__descriptor =
 {
@@ -3946,7 +4159,7 @@ const ProtobufCMessageDescriptor k8s__io__api__resource__v1beta1__device_request
   "K8s__Io__Api__Resource__V1beta1__DeviceRequest",
   "k8s.io.api.resource.v1beta1",
   sizeof(K8s__Io__Api__Resource__V1beta1__DeviceRequest),
-  9,
+  10,
   k8s__io__api__resource__v1beta1__device_request__field_descriptors,
   k8s__io__api__resource__v1beta1__device_request__field_indices_by_name,
   1,  k8s__io__api__resource__v1beta1__device_request__number_ranges,
@@ -4004,7 +4217,7 @@ const ProtobufCMessageDescriptor k8s__io__api__resource__v1beta1__device_request
   (ProtobufCMessageInit) k8s__io__api__resource__v1beta1__device_request_allocation_result__consumed_capacity_entry__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor k8s__io__api__resource__v1beta1__device_request_allocation_result__field_descriptors[10] =
+static const ProtobufCFieldDescriptor k8s__io__api__resource__v1beta1__device_request_allocation_result__field_descriptors[11] =
 {
   {
     "request",
@@ -4126,6 +4339,18 @@ static const ProtobufCFieldDescriptor k8s__io__api__resource__v1beta1__device_re
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "skipNodeOperations",
+    11,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_STRING,
+    offsetof(K8s__Io__Api__Resource__V1beta1__DeviceRequestAllocationResult, n_skipnodeoperations),
+    offsetof(K8s__Io__Api__Resource__V1beta1__DeviceRequestAllocationResult, skipnodeoperations),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned k8s__io__api__resource__v1beta1__device_request_allocation_result__field_indices_by_name[] = {
   4,   /* field[4] = adminAccess */
@@ -4137,12 +4362,13 @@ static const unsigned k8s__io__api__resource__v1beta1__device_request_allocation
   2,   /* field[2] = pool */
   0,   /* field[0] = request */
   8,   /* field[8] = shareID */
+  10,   /* field[10] = skipNodeOperations */
   5,   /* field[5] = tolerations */
 };
 static const ProtobufCIntRange k8s__io__api__resource__v1beta1__device_request_allocation_result__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 10 }
+  { 0, 11 }
 };
 const ProtobufCMessageDescriptor k8s__io__api__resource__v1beta1__device_request_allocation_result__descriptor =
 {
@@ -4152,7 +4378,7 @@ const ProtobufCMessageDescriptor k8s__io__api__resource__v1beta1__device_request
   "K8s__Io__Api__Resource__V1beta1__DeviceRequestAllocationResult",
   "k8s.io.api.resource.v1beta1",
   sizeof(K8s__Io__Api__Resource__V1beta1__DeviceRequestAllocationResult),
-  10,
+  11,
   k8s__io__api__resource__v1beta1__device_request_allocation_result__field_descriptors,
   k8s__io__api__resource__v1beta1__device_request_allocation_result__field_indices_by_name,
   1,  k8s__io__api__resource__v1beta1__device_request_allocation_result__number_ranges,
@@ -4197,7 +4423,7 @@ const ProtobufCMessageDescriptor k8s__io__api__resource__v1beta1__device_selecto
   (ProtobufCMessageInit) k8s__io__api__resource__v1beta1__device_selector__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor k8s__io__api__resource__v1beta1__device_sub_request__field_descriptors[7] =
+static const ProtobufCFieldDescriptor k8s__io__api__resource__v1beta1__device_sub_request__field_descriptors[8] =
 {
   {
     "name",
@@ -4283,11 +4509,24 @@ static const ProtobufCFieldDescriptor k8s__io__api__resource__v1beta1__device_su
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "derivedAttributes",
+    9,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(K8s__Io__Api__Resource__V1beta1__DeviceSubRequest, n_derivedattributes),
+    offsetof(K8s__Io__Api__Resource__V1beta1__DeviceSubRequest, derivedattributes),
+    &k8s__io__api__resource__v1beta1__device_derived_attribute__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned k8s__io__api__resource__v1beta1__device_sub_request__field_indices_by_name[] = {
   3,   /* field[3] = allocationMode */
   6,   /* field[6] = capacity */
   4,   /* field[4] = count */
+  7,   /* field[7] = derivedAttributes */
   1,   /* field[1] = deviceClassName */
   0,   /* field[0] = name */
   2,   /* field[2] = selectors */
@@ -4297,7 +4536,7 @@ static const ProtobufCIntRange k8s__io__api__resource__v1beta1__device_sub_reque
 {
   { 1, 0 },
   { 7, 5 },
-  { 0, 7 }
+  { 0, 8 }
 };
 const ProtobufCMessageDescriptor k8s__io__api__resource__v1beta1__device_sub_request__descriptor =
 {
@@ -4307,7 +4546,7 @@ const ProtobufCMessageDescriptor k8s__io__api__resource__v1beta1__device_sub_req
   "K8s__Io__Api__Resource__V1beta1__DeviceSubRequest",
   "k8s.io.api.resource.v1beta1",
   sizeof(K8s__Io__Api__Resource__V1beta1__DeviceSubRequest),
-  7,
+  8,
   k8s__io__api__resource__v1beta1__device_sub_request__field_descriptors,
   k8s__io__api__resource__v1beta1__device_sub_request__field_indices_by_name,
   2,  k8s__io__api__resource__v1beta1__device_sub_request__number_ranges,
@@ -4545,7 +4784,7 @@ const ProtobufCMessageDescriptor k8s__io__api__resource__v1beta1__network_device
   (ProtobufCMessageInit) k8s__io__api__resource__v1beta1__network_device_data__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor k8s__io__api__resource__v1beta1__node_allocatable_resource_mapping__field_descriptors[2] =
+static const ProtobufCFieldDescriptor k8s__io__api__resource__v1beta1__node_allocatable_mapping__field_descriptors[3] =
 {
   {
     "capacityKey",
@@ -4553,47 +4792,162 @@ static const ProtobufCFieldDescriptor k8s__io__api__resource__v1beta1__node_allo
     PROTOBUF_C_LABEL_OPTIONAL,
     PROTOBUF_C_TYPE_STRING,
     0,   /* quantifier_offset */
-    offsetof(K8s__Io__Api__Resource__V1beta1__NodeAllocatableResourceMapping, capacitykey),
+    offsetof(K8s__Io__Api__Resource__V1beta1__NodeAllocatableMapping, capacitykey),
     NULL,
     NULL,
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
   {
-    "allocationMultiplier",
+    "capacityMultiplier",
     2,
     PROTOBUF_C_LABEL_OPTIONAL,
     PROTOBUF_C_TYPE_MESSAGE,
     0,   /* quantifier_offset */
-    offsetof(K8s__Io__Api__Resource__V1beta1__NodeAllocatableResourceMapping, allocationmultiplier),
+    offsetof(K8s__Io__Api__Resource__V1beta1__NodeAllocatableMapping, capacitymultiplier),
+    &k8s__io__apimachinery__pkg__api__resource__quantity__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "deviceMultiplier",
+    3,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(K8s__Io__Api__Resource__V1beta1__NodeAllocatableMapping, devicemultiplier),
     &k8s__io__apimachinery__pkg__api__resource__quantity__descriptor,
     NULL,
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
 };
-static const unsigned k8s__io__api__resource__v1beta1__node_allocatable_resource_mapping__field_indices_by_name[] = {
-  1,   /* field[1] = allocationMultiplier */
+static const unsigned k8s__io__api__resource__v1beta1__node_allocatable_mapping__field_indices_by_name[] = {
   0,   /* field[0] = capacityKey */
+  1,   /* field[1] = capacityMultiplier */
+  2,   /* field[2] = deviceMultiplier */
 };
-static const ProtobufCIntRange k8s__io__api__resource__v1beta1__node_allocatable_resource_mapping__number_ranges[1 + 1] =
+static const ProtobufCIntRange k8s__io__api__resource__v1beta1__node_allocatable_mapping__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 3 }
+};
+const ProtobufCMessageDescriptor k8s__io__api__resource__v1beta1__node_allocatable_mapping__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "k8s.io.api.resource.v1beta1.NodeAllocatableMapping",
+  "NodeAllocatableMapping",
+  "K8s__Io__Api__Resource__V1beta1__NodeAllocatableMapping",
+  "k8s.io.api.resource.v1beta1",
+  sizeof(K8s__Io__Api__Resource__V1beta1__NodeAllocatableMapping),
+  3,
+  k8s__io__api__resource__v1beta1__node_allocatable_mapping__field_descriptors,
+  k8s__io__api__resource__v1beta1__node_allocatable_mapping__field_indices_by_name,
+  1,  k8s__io__api__resource__v1beta1__node_allocatable_mapping__number_ranges,
+  (ProtobufCMessageInit) k8s__io__api__resource__v1beta1__node_allocatable_mapping__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor k8s__io__api__resource__v1beta1__node_allocatable_overhead__field_descriptors[2] =
+{
+  {
+    "perPod",
+    1,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(K8s__Io__Api__Resource__V1beta1__NodeAllocatableOverhead, perpod),
+    &k8s__io__apimachinery__pkg__api__resource__quantity__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "perContainer",
+    2,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(K8s__Io__Api__Resource__V1beta1__NodeAllocatableOverhead, percontainer),
+    &k8s__io__apimachinery__pkg__api__resource__quantity__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned k8s__io__api__resource__v1beta1__node_allocatable_overhead__field_indices_by_name[] = {
+  1,   /* field[1] = perContainer */
+  0,   /* field[0] = perPod */
+};
+static const ProtobufCIntRange k8s__io__api__resource__v1beta1__node_allocatable_overhead__number_ranges[1 + 1] =
 {
   { 1, 0 },
   { 0, 2 }
 };
-const ProtobufCMessageDescriptor k8s__io__api__resource__v1beta1__node_allocatable_resource_mapping__descriptor =
+const ProtobufCMessageDescriptor k8s__io__api__resource__v1beta1__node_allocatable_overhead__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
-  "k8s.io.api.resource.v1beta1.NodeAllocatableResourceMapping",
-  "NodeAllocatableResourceMapping",
-  "K8s__Io__Api__Resource__V1beta1__NodeAllocatableResourceMapping",
+  "k8s.io.api.resource.v1beta1.NodeAllocatableOverhead",
+  "NodeAllocatableOverhead",
+  "K8s__Io__Api__Resource__V1beta1__NodeAllocatableOverhead",
   "k8s.io.api.resource.v1beta1",
-  sizeof(K8s__Io__Api__Resource__V1beta1__NodeAllocatableResourceMapping),
+  sizeof(K8s__Io__Api__Resource__V1beta1__NodeAllocatableOverhead),
   2,
-  k8s__io__api__resource__v1beta1__node_allocatable_resource_mapping__field_descriptors,
-  k8s__io__api__resource__v1beta1__node_allocatable_resource_mapping__field_indices_by_name,
-  1,  k8s__io__api__resource__v1beta1__node_allocatable_resource_mapping__number_ranges,
-  (ProtobufCMessageInit) k8s__io__api__resource__v1beta1__node_allocatable_resource_mapping__init,
+  k8s__io__api__resource__v1beta1__node_allocatable_overhead__field_descriptors,
+  k8s__io__api__resource__v1beta1__node_allocatable_overhead__field_indices_by_name,
+  1,  k8s__io__api__resource__v1beta1__node_allocatable_overhead__number_ranges,
+  (ProtobufCMessageInit) k8s__io__api__resource__v1beta1__node_allocatable_overhead__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor k8s__io__api__resource__v1beta1__node_allocatable_resource__field_descriptors[2] =
+{
+  {
+    "mapping",
+    3,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(K8s__Io__Api__Resource__V1beta1__NodeAllocatableResource, mapping),
+    &k8s__io__api__resource__v1beta1__node_allocatable_mapping__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "overhead",
+    4,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(K8s__Io__Api__Resource__V1beta1__NodeAllocatableResource, overhead),
+    &k8s__io__api__resource__v1beta1__node_allocatable_overhead__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned k8s__io__api__resource__v1beta1__node_allocatable_resource__field_indices_by_name[] = {
+  0,   /* field[0] = mapping */
+  1,   /* field[1] = overhead */
+};
+static const ProtobufCIntRange k8s__io__api__resource__v1beta1__node_allocatable_resource__number_ranges[1 + 1] =
+{
+  { 3, 0 },
+  { 0, 2 }
+};
+const ProtobufCMessageDescriptor k8s__io__api__resource__v1beta1__node_allocatable_resource__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "k8s.io.api.resource.v1beta1.NodeAllocatableResource",
+  "NodeAllocatableResource",
+  "K8s__Io__Api__Resource__V1beta1__NodeAllocatableResource",
+  "k8s.io.api.resource.v1beta1",
+  sizeof(K8s__Io__Api__Resource__V1beta1__NodeAllocatableResource),
+  2,
+  k8s__io__api__resource__v1beta1__node_allocatable_resource__field_descriptors,
+  k8s__io__api__resource__v1beta1__node_allocatable_resource__field_indices_by_name,
+  1,  k8s__io__api__resource__v1beta1__node_allocatable_resource__number_ranges,
+  (ProtobufCMessageInit) k8s__io__api__resource__v1beta1__node_allocatable_resource__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
 static const ProtobufCFieldDescriptor k8s__io__api__resource__v1beta1__opaque_device_configuration__field_descriptors[2] =
@@ -5262,7 +5616,7 @@ const ProtobufCMessageDescriptor k8s__io__api__resource__v1beta1__resource_slice
   (ProtobufCMessageInit) k8s__io__api__resource__v1beta1__resource_slice_list__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor k8s__io__api__resource__v1beta1__resource_slice_spec__field_descriptors[8] =
+static const ProtobufCFieldDescriptor k8s__io__api__resource__v1beta1__resource_slice_spec__field_descriptors[10] =
 {
   {
     "driver",
@@ -5360,6 +5714,30 @@ static const ProtobufCFieldDescriptor k8s__io__api__resource__v1beta1__resource_
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "partitionTypeAttribute",
+    9,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_STRING,
+    0,   /* quantifier_offset */
+    offsetof(K8s__Io__Api__Resource__V1beta1__ResourceSliceSpec, partitiontypeattribute),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "skipNodeOperations",
+    10,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_STRING,
+    offsetof(K8s__Io__Api__Resource__V1beta1__ResourceSliceSpec, n_skipnodeoperations),
+    offsetof(K8s__Io__Api__Resource__V1beta1__ResourceSliceSpec, skipnodeoperations),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned k8s__io__api__resource__v1beta1__resource_slice_spec__field_indices_by_name[] = {
   4,   /* field[4] = allNodes */
@@ -5367,14 +5745,16 @@ static const unsigned k8s__io__api__resource__v1beta1__resource_slice_spec__fiel
   0,   /* field[0] = driver */
   2,   /* field[2] = nodeName */
   3,   /* field[3] = nodeSelector */
+  8,   /* field[8] = partitionTypeAttribute */
   6,   /* field[6] = perDeviceNodeSelection */
   1,   /* field[1] = pool */
   7,   /* field[7] = sharedCounters */
+  9,   /* field[9] = skipNodeOperations */
 };
 static const ProtobufCIntRange k8s__io__api__resource__v1beta1__resource_slice_spec__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 8 }
+  { 0, 10 }
 };
 const ProtobufCMessageDescriptor k8s__io__api__resource__v1beta1__resource_slice_spec__descriptor =
 {
@@ -5384,7 +5764,7 @@ const ProtobufCMessageDescriptor k8s__io__api__resource__v1beta1__resource_slice
   "K8s__Io__Api__Resource__V1beta1__ResourceSliceSpec",
   "k8s.io.api.resource.v1beta1",
   sizeof(K8s__Io__Api__Resource__V1beta1__ResourceSliceSpec),
-  8,
+  10,
   k8s__io__api__resource__v1beta1__resource_slice_spec__field_descriptors,
   k8s__io__api__resource__v1beta1__resource_slice_spec__field_indices_by_name,
   1,  k8s__io__api__resource__v1beta1__resource_slice_spec__number_ranges,

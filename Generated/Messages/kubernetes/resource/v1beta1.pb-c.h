@@ -25,7 +25,7 @@ typedef struct K8s__Io__Api__Resource__V1beta1__AllocationResult K8s__Io__Api__R
 typedef struct K8s__Io__Api__Resource__V1beta1__BasicDevice K8s__Io__Api__Resource__V1beta1__BasicDevice;
 typedef struct K8s__Io__Api__Resource__V1beta1__BasicDevice__AttributesEntry K8s__Io__Api__Resource__V1beta1__BasicDevice__AttributesEntry;
 typedef struct K8s__Io__Api__Resource__V1beta1__BasicDevice__CapacityEntry K8s__Io__Api__Resource__V1beta1__BasicDevice__CapacityEntry;
-typedef struct K8s__Io__Api__Resource__V1beta1__BasicDevice__NodeAllocatableResourceMappingsEntry K8s__Io__Api__Resource__V1beta1__BasicDevice__NodeAllocatableResourceMappingsEntry;
+typedef struct K8s__Io__Api__Resource__V1beta1__BasicDevice__NodeAllocatableResourcesEntry K8s__Io__Api__Resource__V1beta1__BasicDevice__NodeAllocatableResourcesEntry;
 typedef struct K8s__Io__Api__Resource__V1beta1__CELDeviceSelector K8s__Io__Api__Resource__V1beta1__CELDeviceSelector;
 typedef struct K8s__Io__Api__Resource__V1beta1__CapacityRequestPolicy K8s__Io__Api__Resource__V1beta1__CapacityRequestPolicy;
 typedef struct K8s__Io__Api__Resource__V1beta1__CapacityRequestPolicyRange K8s__Io__Api__Resource__V1beta1__CapacityRequestPolicyRange;
@@ -49,6 +49,7 @@ typedef struct K8s__Io__Api__Resource__V1beta1__DeviceConfiguration K8s__Io__Api
 typedef struct K8s__Io__Api__Resource__V1beta1__DeviceConstraint K8s__Io__Api__Resource__V1beta1__DeviceConstraint;
 typedef struct K8s__Io__Api__Resource__V1beta1__DeviceCounterConsumption K8s__Io__Api__Resource__V1beta1__DeviceCounterConsumption;
 typedef struct K8s__Io__Api__Resource__V1beta1__DeviceCounterConsumption__CountersEntry K8s__Io__Api__Resource__V1beta1__DeviceCounterConsumption__CountersEntry;
+typedef struct K8s__Io__Api__Resource__V1beta1__DeviceDerivedAttribute K8s__Io__Api__Resource__V1beta1__DeviceDerivedAttribute;
 typedef struct K8s__Io__Api__Resource__V1beta1__DeviceRequest K8s__Io__Api__Resource__V1beta1__DeviceRequest;
 typedef struct K8s__Io__Api__Resource__V1beta1__DeviceRequestAllocationResult K8s__Io__Api__Resource__V1beta1__DeviceRequestAllocationResult;
 typedef struct K8s__Io__Api__Resource__V1beta1__DeviceRequestAllocationResult__ConsumedCapacityEntry K8s__Io__Api__Resource__V1beta1__DeviceRequestAllocationResult__ConsumedCapacityEntry;
@@ -57,7 +58,9 @@ typedef struct K8s__Io__Api__Resource__V1beta1__DeviceSubRequest K8s__Io__Api__R
 typedef struct K8s__Io__Api__Resource__V1beta1__DeviceTaint K8s__Io__Api__Resource__V1beta1__DeviceTaint;
 typedef struct K8s__Io__Api__Resource__V1beta1__DeviceToleration K8s__Io__Api__Resource__V1beta1__DeviceToleration;
 typedef struct K8s__Io__Api__Resource__V1beta1__NetworkDeviceData K8s__Io__Api__Resource__V1beta1__NetworkDeviceData;
-typedef struct K8s__Io__Api__Resource__V1beta1__NodeAllocatableResourceMapping K8s__Io__Api__Resource__V1beta1__NodeAllocatableResourceMapping;
+typedef struct K8s__Io__Api__Resource__V1beta1__NodeAllocatableMapping K8s__Io__Api__Resource__V1beta1__NodeAllocatableMapping;
+typedef struct K8s__Io__Api__Resource__V1beta1__NodeAllocatableOverhead K8s__Io__Api__Resource__V1beta1__NodeAllocatableOverhead;
+typedef struct K8s__Io__Api__Resource__V1beta1__NodeAllocatableResource K8s__Io__Api__Resource__V1beta1__NodeAllocatableResource;
 typedef struct K8s__Io__Api__Resource__V1beta1__OpaqueDeviceConfiguration K8s__Io__Api__Resource__V1beta1__OpaqueDeviceConfiguration;
 typedef struct K8s__Io__Api__Resource__V1beta1__ResourceClaim K8s__Io__Api__Resource__V1beta1__ResourceClaim;
 typedef struct K8s__Io__Api__Resource__V1beta1__ResourceClaimConsumerReference K8s__Io__Api__Resource__V1beta1__ResourceClaimConsumerReference;
@@ -165,14 +168,14 @@ struct  K8s__Io__Api__Resource__V1beta1__BasicDevice__CapacityEntry
     , NULL, NULL }
 
 
-struct  K8s__Io__Api__Resource__V1beta1__BasicDevice__NodeAllocatableResourceMappingsEntry
+struct  K8s__Io__Api__Resource__V1beta1__BasicDevice__NodeAllocatableResourcesEntry
 {
   ProtobufCMessage base;
   char *key;
-  K8s__Io__Api__Resource__V1beta1__NodeAllocatableResourceMapping *value;
+  K8s__Io__Api__Resource__V1beta1__NodeAllocatableResource *value;
 };
-#define K8S__IO__API__RESOURCE__V1BETA1__BASIC_DEVICE__NODE_ALLOCATABLE_RESOURCE_MAPPINGS_ENTRY__INIT \
- { PROTOBUF_C_MESSAGE_INIT (&k8s__io__api__resource__v1beta1__basic_device__node_allocatable_resource_mappings_entry__descriptor) \
+#define K8S__IO__API__RESOURCE__V1BETA1__BASIC_DEVICE__NODE_ALLOCATABLE_RESOURCES_ENTRY__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&k8s__io__api__resource__v1beta1__basic_device__node_allocatable_resources_entry__descriptor) \
     , NULL, NULL }
 
 
@@ -238,8 +241,8 @@ struct  K8s__Io__Api__Resource__V1beta1__BasicDevice
   /*
    * The node's own resources, such as CPU, that an allocation of the device takes.
    */
-  size_t n_nodeallocatableresourcemappings;
-  K8s__Io__Api__Resource__V1beta1__BasicDevice__NodeAllocatableResourceMappingsEntry **nodeallocatableresourcemappings;
+  size_t n_nodeallocatableresources;
+  K8s__Io__Api__Resource__V1beta1__BasicDevice__NodeAllocatableResourcesEntry **nodeallocatableresources;
 };
 #define K8S__IO__API__RESOURCE__V1BETA1__BASIC_DEVICE__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&k8s__io__api__resource__v1beta1__basic_device__descriptor) \
@@ -723,10 +726,35 @@ struct  K8s__Io__Api__Resource__V1beta1__DeviceCounterConsumption
    */
   size_t n_counters;
   K8s__Io__Api__Resource__V1beta1__DeviceCounterConsumption__CountersEntry **counters;
+  /*
+   * Devices that share the counters are allocated together only if they have one of these groups in common.
+   */
+  size_t n_compatibilitygroups;
+  char **compatibilitygroups;
 };
 #define K8S__IO__API__RESOURCE__V1BETA1__DEVICE_COUNTER_CONSUMPTION__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&k8s__io__api__resource__v1beta1__device_counter_consumption__descriptor) \
-    , NULL, 0,NULL }
+    , NULL, 0,NULL, 0,NULL }
+
+
+/*
+ * An attribute that a request computes from each device, for its constraints.
+ */
+struct  K8s__Io__Api__Resource__V1beta1__DeviceDerivedAttribute
+{
+  ProtobufCMessage base;
+  /*
+   * The name by which constraints refer to it.
+   */
+  char *name;
+  /*
+   * The CEL expression that gives its value.
+   */
+  char *expression;
+};
+#define K8S__IO__API__RESOURCE__V1BETA1__DEVICE_DERIVED_ATTRIBUTE__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&k8s__io__api__resource__v1beta1__device_derived_attribute__descriptor) \
+    , NULL, NULL }
 
 
 /*
@@ -776,10 +804,15 @@ struct  K8s__Io__Api__Resource__V1beta1__DeviceRequest
    * The capacity that is needed of each device.
    */
   K8s__Io__Api__Resource__V1beta1__CapacityRequirements *capacity;
+  /*
+   * Attributes that are computed from each device, for the claim's constraints.
+   */
+  size_t n_derivedattributes;
+  K8s__Io__Api__Resource__V1beta1__DeviceDerivedAttribute **derivedattributes;
 };
 #define K8S__IO__API__RESOURCE__V1BETA1__DEVICE_REQUEST__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&k8s__io__api__resource__v1beta1__device_request__descriptor) \
-    , NULL, NULL, 0,NULL, NULL, 0, 0, 0, 0, 0,NULL, 0,NULL, NULL }
+    , NULL, NULL, 0,NULL, NULL, 0, 0, 0, 0, 0,NULL, 0,NULL, NULL, 0,NULL }
 
 
 struct  K8s__Io__Api__Resource__V1beta1__DeviceRequestAllocationResult__ConsumedCapacityEntry
@@ -844,10 +877,15 @@ struct  K8s__Io__Api__Resource__V1beta1__DeviceRequestAllocationResult
    */
   size_t n_consumedcapacity;
   K8s__Io__Api__Resource__V1beta1__DeviceRequestAllocationResult__ConsumedCapacityEntry **consumedcapacity;
+  /*
+   * The calls that the kubelet need not make to the driver for this device.
+   */
+  size_t n_skipnodeoperations;
+  char **skipnodeoperations;
 };
 #define K8S__IO__API__RESOURCE__V1BETA1__DEVICE_REQUEST_ALLOCATION_RESULT__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&k8s__io__api__resource__v1beta1__device_request_allocation_result__descriptor) \
-    , NULL, NULL, NULL, NULL, 0, 0, 0,NULL, 0,NULL, 0,NULL, NULL, 0,NULL }
+    , NULL, NULL, NULL, NULL, 0, 0, 0,NULL, 0,NULL, 0,NULL, NULL, 0,NULL, 0,NULL }
 
 
 /*
@@ -903,10 +941,15 @@ struct  K8s__Io__Api__Resource__V1beta1__DeviceSubRequest
    * The capacity that is needed of each device.
    */
   K8s__Io__Api__Resource__V1beta1__CapacityRequirements *capacity;
+  /*
+   * Attributes that are computed from each device, for the claim's constraints.
+   */
+  size_t n_derivedattributes;
+  K8s__Io__Api__Resource__V1beta1__DeviceDerivedAttribute **derivedattributes;
 };
 #define K8S__IO__API__RESOURCE__V1BETA1__DEVICE_SUB_REQUEST__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&k8s__io__api__resource__v1beta1__device_sub_request__descriptor) \
-    , NULL, NULL, 0,NULL, NULL, 0, 0, 0,NULL, NULL }
+    , NULL, NULL, 0,NULL, NULL, 0, 0, 0,NULL, NULL, 0,NULL }
 
 
 /*
@@ -996,22 +1039,66 @@ struct  K8s__Io__Api__Resource__V1beta1__NetworkDeviceData
 
 
 /*
- * How an allocated device counts as a resource of its node.
+ * The amount of a node's resource that a device stands for.
  */
-struct  K8s__Io__Api__Resource__V1beta1__NodeAllocatableResourceMapping
+struct  K8s__Io__Api__Resource__V1beta1__NodeAllocatableMapping
 {
   ProtobufCMessage base;
   /*
-   * The capacity whose consumed amount is counted. Devices are counted when it is not set.
+   * The capacity whose consumed amount is counted.
    */
   char *capacitykey;
   /*
-   * The factor for that count. It is 1 when not set.
+   * The factor for that amount.
    */
-  K8s__Io__Apimachinery__Pkg__Api__Resource__Quantity *allocationmultiplier;
+  K8s__Io__Apimachinery__Pkg__Api__Resource__Quantity *capacitymultiplier;
+  /*
+   * The amount for each device, where no capacity is counted.
+   */
+  K8s__Io__Apimachinery__Pkg__Api__Resource__Quantity *devicemultiplier;
 };
-#define K8S__IO__API__RESOURCE__V1BETA1__NODE_ALLOCATABLE_RESOURCE_MAPPING__INIT \
- { PROTOBUF_C_MESSAGE_INIT (&k8s__io__api__resource__v1beta1__node_allocatable_resource_mapping__descriptor) \
+#define K8S__IO__API__RESOURCE__V1BETA1__NODE_ALLOCATABLE_MAPPING__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&k8s__io__api__resource__v1beta1__node_allocatable_mapping__descriptor) \
+    , NULL, NULL, NULL }
+
+
+/*
+ * The amount of a node's resource that using a device costs.
+ */
+struct  K8s__Io__Api__Resource__V1beta1__NodeAllocatableOverhead
+{
+  ProtobufCMessage base;
+  /*
+   * The amount for each pod.
+   */
+  K8s__Io__Apimachinery__Pkg__Api__Resource__Quantity *perpod;
+  /*
+   * The amount for each container.
+   */
+  K8s__Io__Apimachinery__Pkg__Api__Resource__Quantity *percontainer;
+};
+#define K8S__IO__API__RESOURCE__V1BETA1__NODE_ALLOCATABLE_OVERHEAD__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&k8s__io__api__resource__v1beta1__node_allocatable_overhead__descriptor) \
+    , NULL, NULL }
+
+
+/*
+ * How an allocated device counts against one resource of its node.
+ */
+struct  K8s__Io__Api__Resource__V1beta1__NodeAllocatableResource
+{
+  ProtobufCMessage base;
+  /*
+   * The amount that the device stands for.
+   */
+  K8s__Io__Api__Resource__V1beta1__NodeAllocatableMapping *mapping;
+  /*
+   * The amount that using the device costs.
+   */
+  K8s__Io__Api__Resource__V1beta1__NodeAllocatableOverhead *overhead;
+};
+#define K8S__IO__API__RESOURCE__V1BETA1__NODE_ALLOCATABLE_RESOURCE__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&k8s__io__api__resource__v1beta1__node_allocatable_resource__descriptor) \
     , NULL, NULL }
 
 
@@ -1320,10 +1407,19 @@ struct  K8s__Io__Api__Resource__V1beta1__ResourceSliceSpec
    */
   size_t n_sharedcounters;
   K8s__Io__Api__Resource__V1beta1__CounterSet **sharedcounters;
+  /*
+   * The attribute whose value tells the kinds of partitions apart.
+   */
+  char *partitiontypeattribute;
+  /*
+   * The calls that the kubelet need not make to the driver for these devices.
+   */
+  size_t n_skipnodeoperations;
+  char **skipnodeoperations;
 };
 #define K8S__IO__API__RESOURCE__V1BETA1__RESOURCE_SLICE_SPEC__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&k8s__io__api__resource__v1beta1__resource_slice_spec__descriptor) \
-    , NULL, NULL, NULL, NULL, 0, 0, 0,NULL, 0, 0, 0,NULL }
+    , NULL, NULL, NULL, NULL, 0, 0, 0,NULL, 0, 0, 0,NULL, NULL, 0,NULL }
 
 
 /* K8s__Io__Api__Resource__V1beta1__AllocatedDeviceStatus methods */
@@ -1370,9 +1466,9 @@ void   k8s__io__api__resource__v1beta1__basic_device__attributes_entry__init
 /* K8s__Io__Api__Resource__V1beta1__BasicDevice__CapacityEntry methods */
 void   k8s__io__api__resource__v1beta1__basic_device__capacity_entry__init
                      (K8s__Io__Api__Resource__V1beta1__BasicDevice__CapacityEntry         *message);
-/* K8s__Io__Api__Resource__V1beta1__BasicDevice__NodeAllocatableResourceMappingsEntry methods */
-void   k8s__io__api__resource__v1beta1__basic_device__node_allocatable_resource_mappings_entry__init
-                     (K8s__Io__Api__Resource__V1beta1__BasicDevice__NodeAllocatableResourceMappingsEntry         *message);
+/* K8s__Io__Api__Resource__V1beta1__BasicDevice__NodeAllocatableResourcesEntry methods */
+void   k8s__io__api__resource__v1beta1__basic_device__node_allocatable_resources_entry__init
+                     (K8s__Io__Api__Resource__V1beta1__BasicDevice__NodeAllocatableResourcesEntry         *message);
 /* K8s__Io__Api__Resource__V1beta1__BasicDevice methods */
 void   k8s__io__api__resource__v1beta1__basic_device__init
                      (K8s__Io__Api__Resource__V1beta1__BasicDevice         *message);
@@ -1781,6 +1877,25 @@ K8s__Io__Api__Resource__V1beta1__DeviceCounterConsumption *
 void   k8s__io__api__resource__v1beta1__device_counter_consumption__free_unpacked
                      (K8s__Io__Api__Resource__V1beta1__DeviceCounterConsumption *message,
                       ProtobufCAllocator *allocator);
+/* K8s__Io__Api__Resource__V1beta1__DeviceDerivedAttribute methods */
+void   k8s__io__api__resource__v1beta1__device_derived_attribute__init
+                     (K8s__Io__Api__Resource__V1beta1__DeviceDerivedAttribute         *message);
+size_t k8s__io__api__resource__v1beta1__device_derived_attribute__get_packed_size
+                     (const K8s__Io__Api__Resource__V1beta1__DeviceDerivedAttribute   *message);
+size_t k8s__io__api__resource__v1beta1__device_derived_attribute__pack
+                     (const K8s__Io__Api__Resource__V1beta1__DeviceDerivedAttribute   *message,
+                      uint8_t             *out);
+size_t k8s__io__api__resource__v1beta1__device_derived_attribute__pack_to_buffer
+                     (const K8s__Io__Api__Resource__V1beta1__DeviceDerivedAttribute   *message,
+                      ProtobufCBuffer     *buffer);
+K8s__Io__Api__Resource__V1beta1__DeviceDerivedAttribute *
+       k8s__io__api__resource__v1beta1__device_derived_attribute__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data);
+void   k8s__io__api__resource__v1beta1__device_derived_attribute__free_unpacked
+                     (K8s__Io__Api__Resource__V1beta1__DeviceDerivedAttribute *message,
+                      ProtobufCAllocator *allocator);
 /* K8s__Io__Api__Resource__V1beta1__DeviceRequest methods */
 void   k8s__io__api__resource__v1beta1__device_request__init
                      (K8s__Io__Api__Resource__V1beta1__DeviceRequest         *message);
@@ -1917,24 +2032,62 @@ K8s__Io__Api__Resource__V1beta1__NetworkDeviceData *
 void   k8s__io__api__resource__v1beta1__network_device_data__free_unpacked
                      (K8s__Io__Api__Resource__V1beta1__NetworkDeviceData *message,
                       ProtobufCAllocator *allocator);
-/* K8s__Io__Api__Resource__V1beta1__NodeAllocatableResourceMapping methods */
-void   k8s__io__api__resource__v1beta1__node_allocatable_resource_mapping__init
-                     (K8s__Io__Api__Resource__V1beta1__NodeAllocatableResourceMapping         *message);
-size_t k8s__io__api__resource__v1beta1__node_allocatable_resource_mapping__get_packed_size
-                     (const K8s__Io__Api__Resource__V1beta1__NodeAllocatableResourceMapping   *message);
-size_t k8s__io__api__resource__v1beta1__node_allocatable_resource_mapping__pack
-                     (const K8s__Io__Api__Resource__V1beta1__NodeAllocatableResourceMapping   *message,
+/* K8s__Io__Api__Resource__V1beta1__NodeAllocatableMapping methods */
+void   k8s__io__api__resource__v1beta1__node_allocatable_mapping__init
+                     (K8s__Io__Api__Resource__V1beta1__NodeAllocatableMapping         *message);
+size_t k8s__io__api__resource__v1beta1__node_allocatable_mapping__get_packed_size
+                     (const K8s__Io__Api__Resource__V1beta1__NodeAllocatableMapping   *message);
+size_t k8s__io__api__resource__v1beta1__node_allocatable_mapping__pack
+                     (const K8s__Io__Api__Resource__V1beta1__NodeAllocatableMapping   *message,
                       uint8_t             *out);
-size_t k8s__io__api__resource__v1beta1__node_allocatable_resource_mapping__pack_to_buffer
-                     (const K8s__Io__Api__Resource__V1beta1__NodeAllocatableResourceMapping   *message,
+size_t k8s__io__api__resource__v1beta1__node_allocatable_mapping__pack_to_buffer
+                     (const K8s__Io__Api__Resource__V1beta1__NodeAllocatableMapping   *message,
                       ProtobufCBuffer     *buffer);
-K8s__Io__Api__Resource__V1beta1__NodeAllocatableResourceMapping *
-       k8s__io__api__resource__v1beta1__node_allocatable_resource_mapping__unpack
+K8s__Io__Api__Resource__V1beta1__NodeAllocatableMapping *
+       k8s__io__api__resource__v1beta1__node_allocatable_mapping__unpack
                      (ProtobufCAllocator  *allocator,
                       size_t               len,
                       const uint8_t       *data);
-void   k8s__io__api__resource__v1beta1__node_allocatable_resource_mapping__free_unpacked
-                     (K8s__Io__Api__Resource__V1beta1__NodeAllocatableResourceMapping *message,
+void   k8s__io__api__resource__v1beta1__node_allocatable_mapping__free_unpacked
+                     (K8s__Io__Api__Resource__V1beta1__NodeAllocatableMapping *message,
+                      ProtobufCAllocator *allocator);
+/* K8s__Io__Api__Resource__V1beta1__NodeAllocatableOverhead methods */
+void   k8s__io__api__resource__v1beta1__node_allocatable_overhead__init
+                     (K8s__Io__Api__Resource__V1beta1__NodeAllocatableOverhead         *message);
+size_t k8s__io__api__resource__v1beta1__node_allocatable_overhead__get_packed_size
+                     (const K8s__Io__Api__Resource__V1beta1__NodeAllocatableOverhead   *message);
+size_t k8s__io__api__resource__v1beta1__node_allocatable_overhead__pack
+                     (const K8s__Io__Api__Resource__V1beta1__NodeAllocatableOverhead   *message,
+                      uint8_t             *out);
+size_t k8s__io__api__resource__v1beta1__node_allocatable_overhead__pack_to_buffer
+                     (const K8s__Io__Api__Resource__V1beta1__NodeAllocatableOverhead   *message,
+                      ProtobufCBuffer     *buffer);
+K8s__Io__Api__Resource__V1beta1__NodeAllocatableOverhead *
+       k8s__io__api__resource__v1beta1__node_allocatable_overhead__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data);
+void   k8s__io__api__resource__v1beta1__node_allocatable_overhead__free_unpacked
+                     (K8s__Io__Api__Resource__V1beta1__NodeAllocatableOverhead *message,
+                      ProtobufCAllocator *allocator);
+/* K8s__Io__Api__Resource__V1beta1__NodeAllocatableResource methods */
+void   k8s__io__api__resource__v1beta1__node_allocatable_resource__init
+                     (K8s__Io__Api__Resource__V1beta1__NodeAllocatableResource         *message);
+size_t k8s__io__api__resource__v1beta1__node_allocatable_resource__get_packed_size
+                     (const K8s__Io__Api__Resource__V1beta1__NodeAllocatableResource   *message);
+size_t k8s__io__api__resource__v1beta1__node_allocatable_resource__pack
+                     (const K8s__Io__Api__Resource__V1beta1__NodeAllocatableResource   *message,
+                      uint8_t             *out);
+size_t k8s__io__api__resource__v1beta1__node_allocatable_resource__pack_to_buffer
+                     (const K8s__Io__Api__Resource__V1beta1__NodeAllocatableResource   *message,
+                      ProtobufCBuffer     *buffer);
+K8s__Io__Api__Resource__V1beta1__NodeAllocatableResource *
+       k8s__io__api__resource__v1beta1__node_allocatable_resource__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data);
+void   k8s__io__api__resource__v1beta1__node_allocatable_resource__free_unpacked
+                     (K8s__Io__Api__Resource__V1beta1__NodeAllocatableResource *message,
                       ProtobufCAllocator *allocator);
 /* K8s__Io__Api__Resource__V1beta1__OpaqueDeviceConfiguration methods */
 void   k8s__io__api__resource__v1beta1__opaque_device_configuration__init
@@ -2197,8 +2350,8 @@ typedef void (*K8s__Io__Api__Resource__V1beta1__BasicDevice__AttributesEntry_Clo
 typedef void (*K8s__Io__Api__Resource__V1beta1__BasicDevice__CapacityEntry_Closure)
                  (const K8s__Io__Api__Resource__V1beta1__BasicDevice__CapacityEntry *message,
                   void *closure_data);
-typedef void (*K8s__Io__Api__Resource__V1beta1__BasicDevice__NodeAllocatableResourceMappingsEntry_Closure)
-                 (const K8s__Io__Api__Resource__V1beta1__BasicDevice__NodeAllocatableResourceMappingsEntry *message,
+typedef void (*K8s__Io__Api__Resource__V1beta1__BasicDevice__NodeAllocatableResourcesEntry_Closure)
+                 (const K8s__Io__Api__Resource__V1beta1__BasicDevice__NodeAllocatableResourcesEntry *message,
                   void *closure_data);
 typedef void (*K8s__Io__Api__Resource__V1beta1__BasicDevice_Closure)
                  (const K8s__Io__Api__Resource__V1beta1__BasicDevice *message,
@@ -2272,6 +2425,9 @@ typedef void (*K8s__Io__Api__Resource__V1beta1__DeviceCounterConsumption__Counte
 typedef void (*K8s__Io__Api__Resource__V1beta1__DeviceCounterConsumption_Closure)
                  (const K8s__Io__Api__Resource__V1beta1__DeviceCounterConsumption *message,
                   void *closure_data);
+typedef void (*K8s__Io__Api__Resource__V1beta1__DeviceDerivedAttribute_Closure)
+                 (const K8s__Io__Api__Resource__V1beta1__DeviceDerivedAttribute *message,
+                  void *closure_data);
 typedef void (*K8s__Io__Api__Resource__V1beta1__DeviceRequest_Closure)
                  (const K8s__Io__Api__Resource__V1beta1__DeviceRequest *message,
                   void *closure_data);
@@ -2296,8 +2452,14 @@ typedef void (*K8s__Io__Api__Resource__V1beta1__DeviceToleration_Closure)
 typedef void (*K8s__Io__Api__Resource__V1beta1__NetworkDeviceData_Closure)
                  (const K8s__Io__Api__Resource__V1beta1__NetworkDeviceData *message,
                   void *closure_data);
-typedef void (*K8s__Io__Api__Resource__V1beta1__NodeAllocatableResourceMapping_Closure)
-                 (const K8s__Io__Api__Resource__V1beta1__NodeAllocatableResourceMapping *message,
+typedef void (*K8s__Io__Api__Resource__V1beta1__NodeAllocatableMapping_Closure)
+                 (const K8s__Io__Api__Resource__V1beta1__NodeAllocatableMapping *message,
+                  void *closure_data);
+typedef void (*K8s__Io__Api__Resource__V1beta1__NodeAllocatableOverhead_Closure)
+                 (const K8s__Io__Api__Resource__V1beta1__NodeAllocatableOverhead *message,
+                  void *closure_data);
+typedef void (*K8s__Io__Api__Resource__V1beta1__NodeAllocatableResource_Closure)
+                 (const K8s__Io__Api__Resource__V1beta1__NodeAllocatableResource *message,
                   void *closure_data);
 typedef void (*K8s__Io__Api__Resource__V1beta1__OpaqueDeviceConfiguration_Closure)
                  (const K8s__Io__Api__Resource__V1beta1__OpaqueDeviceConfiguration *message,
@@ -2349,7 +2511,7 @@ extern const ProtobufCMessageDescriptor k8s__io__api__resource__v1beta1__allocat
 extern const ProtobufCMessageDescriptor k8s__io__api__resource__v1beta1__basic_device__descriptor;
 extern const ProtobufCMessageDescriptor k8s__io__api__resource__v1beta1__basic_device__attributes_entry__descriptor;
 extern const ProtobufCMessageDescriptor k8s__io__api__resource__v1beta1__basic_device__capacity_entry__descriptor;
-extern const ProtobufCMessageDescriptor k8s__io__api__resource__v1beta1__basic_device__node_allocatable_resource_mappings_entry__descriptor;
+extern const ProtobufCMessageDescriptor k8s__io__api__resource__v1beta1__basic_device__node_allocatable_resources_entry__descriptor;
 extern const ProtobufCMessageDescriptor k8s__io__api__resource__v1beta1__celdevice_selector__descriptor;
 extern const ProtobufCMessageDescriptor k8s__io__api__resource__v1beta1__capacity_request_policy__descriptor;
 extern const ProtobufCMessageDescriptor k8s__io__api__resource__v1beta1__capacity_request_policy_range__descriptor;
@@ -2373,6 +2535,7 @@ extern const ProtobufCMessageDescriptor k8s__io__api__resource__v1beta1__device_
 extern const ProtobufCMessageDescriptor k8s__io__api__resource__v1beta1__device_constraint__descriptor;
 extern const ProtobufCMessageDescriptor k8s__io__api__resource__v1beta1__device_counter_consumption__descriptor;
 extern const ProtobufCMessageDescriptor k8s__io__api__resource__v1beta1__device_counter_consumption__counters_entry__descriptor;
+extern const ProtobufCMessageDescriptor k8s__io__api__resource__v1beta1__device_derived_attribute__descriptor;
 extern const ProtobufCMessageDescriptor k8s__io__api__resource__v1beta1__device_request__descriptor;
 extern const ProtobufCMessageDescriptor k8s__io__api__resource__v1beta1__device_request_allocation_result__descriptor;
 extern const ProtobufCMessageDescriptor k8s__io__api__resource__v1beta1__device_request_allocation_result__consumed_capacity_entry__descriptor;
@@ -2381,7 +2544,9 @@ extern const ProtobufCMessageDescriptor k8s__io__api__resource__v1beta1__device_
 extern const ProtobufCMessageDescriptor k8s__io__api__resource__v1beta1__device_taint__descriptor;
 extern const ProtobufCMessageDescriptor k8s__io__api__resource__v1beta1__device_toleration__descriptor;
 extern const ProtobufCMessageDescriptor k8s__io__api__resource__v1beta1__network_device_data__descriptor;
-extern const ProtobufCMessageDescriptor k8s__io__api__resource__v1beta1__node_allocatable_resource_mapping__descriptor;
+extern const ProtobufCMessageDescriptor k8s__io__api__resource__v1beta1__node_allocatable_mapping__descriptor;
+extern const ProtobufCMessageDescriptor k8s__io__api__resource__v1beta1__node_allocatable_overhead__descriptor;
+extern const ProtobufCMessageDescriptor k8s__io__api__resource__v1beta1__node_allocatable_resource__descriptor;
 extern const ProtobufCMessageDescriptor k8s__io__api__resource__v1beta1__opaque_device_configuration__descriptor;
 extern const ProtobufCMessageDescriptor k8s__io__api__resource__v1beta1__resource_claim__descriptor;
 extern const ProtobufCMessageDescriptor k8s__io__api__resource__v1beta1__resource_claim_consumer_reference__descriptor;

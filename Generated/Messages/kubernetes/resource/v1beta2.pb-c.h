@@ -33,7 +33,7 @@ typedef struct K8s__Io__Api__Resource__V1beta2__CounterSet__CountersEntry K8s__I
 typedef struct K8s__Io__Api__Resource__V1beta2__Device K8s__Io__Api__Resource__V1beta2__Device;
 typedef struct K8s__Io__Api__Resource__V1beta2__Device__AttributesEntry K8s__Io__Api__Resource__V1beta2__Device__AttributesEntry;
 typedef struct K8s__Io__Api__Resource__V1beta2__Device__CapacityEntry K8s__Io__Api__Resource__V1beta2__Device__CapacityEntry;
-typedef struct K8s__Io__Api__Resource__V1beta2__Device__NodeAllocatableResourceMappingsEntry K8s__Io__Api__Resource__V1beta2__Device__NodeAllocatableResourceMappingsEntry;
+typedef struct K8s__Io__Api__Resource__V1beta2__Device__NodeAllocatableResourcesEntry K8s__Io__Api__Resource__V1beta2__Device__NodeAllocatableResourcesEntry;
 typedef struct K8s__Io__Api__Resource__V1beta2__DeviceAllocationConfiguration K8s__Io__Api__Resource__V1beta2__DeviceAllocationConfiguration;
 typedef struct K8s__Io__Api__Resource__V1beta2__DeviceAllocationResult K8s__Io__Api__Resource__V1beta2__DeviceAllocationResult;
 typedef struct K8s__Io__Api__Resource__V1beta2__DeviceAttribute K8s__Io__Api__Resource__V1beta2__DeviceAttribute;
@@ -48,6 +48,7 @@ typedef struct K8s__Io__Api__Resource__V1beta2__DeviceConfiguration K8s__Io__Api
 typedef struct K8s__Io__Api__Resource__V1beta2__DeviceConstraint K8s__Io__Api__Resource__V1beta2__DeviceConstraint;
 typedef struct K8s__Io__Api__Resource__V1beta2__DeviceCounterConsumption K8s__Io__Api__Resource__V1beta2__DeviceCounterConsumption;
 typedef struct K8s__Io__Api__Resource__V1beta2__DeviceCounterConsumption__CountersEntry K8s__Io__Api__Resource__V1beta2__DeviceCounterConsumption__CountersEntry;
+typedef struct K8s__Io__Api__Resource__V1beta2__DeviceDerivedAttribute K8s__Io__Api__Resource__V1beta2__DeviceDerivedAttribute;
 typedef struct K8s__Io__Api__Resource__V1beta2__DeviceRequest K8s__Io__Api__Resource__V1beta2__DeviceRequest;
 typedef struct K8s__Io__Api__Resource__V1beta2__DeviceRequestAllocationResult K8s__Io__Api__Resource__V1beta2__DeviceRequestAllocationResult;
 typedef struct K8s__Io__Api__Resource__V1beta2__DeviceRequestAllocationResult__ConsumedCapacityEntry K8s__Io__Api__Resource__V1beta2__DeviceRequestAllocationResult__ConsumedCapacityEntry;
@@ -62,7 +63,9 @@ typedef struct K8s__Io__Api__Resource__V1beta2__DeviceTaintSelector K8s__Io__Api
 typedef struct K8s__Io__Api__Resource__V1beta2__DeviceToleration K8s__Io__Api__Resource__V1beta2__DeviceToleration;
 typedef struct K8s__Io__Api__Resource__V1beta2__ExactDeviceRequest K8s__Io__Api__Resource__V1beta2__ExactDeviceRequest;
 typedef struct K8s__Io__Api__Resource__V1beta2__NetworkDeviceData K8s__Io__Api__Resource__V1beta2__NetworkDeviceData;
-typedef struct K8s__Io__Api__Resource__V1beta2__NodeAllocatableResourceMapping K8s__Io__Api__Resource__V1beta2__NodeAllocatableResourceMapping;
+typedef struct K8s__Io__Api__Resource__V1beta2__NodeAllocatableMapping K8s__Io__Api__Resource__V1beta2__NodeAllocatableMapping;
+typedef struct K8s__Io__Api__Resource__V1beta2__NodeAllocatableOverhead K8s__Io__Api__Resource__V1beta2__NodeAllocatableOverhead;
+typedef struct K8s__Io__Api__Resource__V1beta2__NodeAllocatableResource K8s__Io__Api__Resource__V1beta2__NodeAllocatableResource;
 typedef struct K8s__Io__Api__Resource__V1beta2__OpaqueDeviceConfiguration K8s__Io__Api__Resource__V1beta2__OpaqueDeviceConfiguration;
 typedef struct K8s__Io__Api__Resource__V1beta2__ResourceClaim K8s__Io__Api__Resource__V1beta2__ResourceClaim;
 typedef struct K8s__Io__Api__Resource__V1beta2__ResourceClaimConsumerReference K8s__Io__Api__Resource__V1beta2__ResourceClaimConsumerReference;
@@ -312,14 +315,14 @@ struct  K8s__Io__Api__Resource__V1beta2__Device__CapacityEntry
     , NULL, NULL }
 
 
-struct  K8s__Io__Api__Resource__V1beta2__Device__NodeAllocatableResourceMappingsEntry
+struct  K8s__Io__Api__Resource__V1beta2__Device__NodeAllocatableResourcesEntry
 {
   ProtobufCMessage base;
   char *key;
-  K8s__Io__Api__Resource__V1beta2__NodeAllocatableResourceMapping *value;
+  K8s__Io__Api__Resource__V1beta2__NodeAllocatableResource *value;
 };
-#define K8S__IO__API__RESOURCE__V1BETA2__DEVICE__NODE_ALLOCATABLE_RESOURCE_MAPPINGS_ENTRY__INIT \
- { PROTOBUF_C_MESSAGE_INIT (&k8s__io__api__resource__v1beta2__device__node_allocatable_resource_mappings_entry__descriptor) \
+#define K8S__IO__API__RESOURCE__V1BETA2__DEVICE__NODE_ALLOCATABLE_RESOURCES_ENTRY__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&k8s__io__api__resource__v1beta2__device__node_allocatable_resources_entry__descriptor) \
     , NULL, NULL }
 
 
@@ -389,8 +392,8 @@ struct  K8s__Io__Api__Resource__V1beta2__Device
   /*
    * The node's own resources, such as CPU, that an allocation of the device takes.
    */
-  size_t n_nodeallocatableresourcemappings;
-  K8s__Io__Api__Resource__V1beta2__Device__NodeAllocatableResourceMappingsEntry **nodeallocatableresourcemappings;
+  size_t n_nodeallocatableresources;
+  K8s__Io__Api__Resource__V1beta2__Device__NodeAllocatableResourcesEntry **nodeallocatableresources;
 };
 #define K8S__IO__API__RESOURCE__V1BETA2__DEVICE__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&k8s__io__api__resource__v1beta2__device__descriptor) \
@@ -712,10 +715,35 @@ struct  K8s__Io__Api__Resource__V1beta2__DeviceCounterConsumption
    */
   size_t n_counters;
   K8s__Io__Api__Resource__V1beta2__DeviceCounterConsumption__CountersEntry **counters;
+  /*
+   * Devices that share the counters are allocated together only if they have one of these groups in common.
+   */
+  size_t n_compatibilitygroups;
+  char **compatibilitygroups;
 };
 #define K8S__IO__API__RESOURCE__V1BETA2__DEVICE_COUNTER_CONSUMPTION__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&k8s__io__api__resource__v1beta2__device_counter_consumption__descriptor) \
-    , NULL, 0,NULL }
+    , NULL, 0,NULL, 0,NULL }
+
+
+/*
+ * An attribute that a request computes from each device, for its constraints.
+ */
+struct  K8s__Io__Api__Resource__V1beta2__DeviceDerivedAttribute
+{
+  ProtobufCMessage base;
+  /*
+   * The name by which constraints refer to it.
+   */
+  char *name;
+  /*
+   * The CEL expression that gives its value.
+   */
+  char *expression;
+};
+#define K8S__IO__API__RESOURCE__V1BETA2__DEVICE_DERIVED_ATTRIBUTE__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&k8s__io__api__resource__v1beta2__device_derived_attribute__descriptor) \
+    , NULL, NULL }
 
 
 /*
@@ -805,10 +833,15 @@ struct  K8s__Io__Api__Resource__V1beta2__DeviceRequestAllocationResult
    */
   size_t n_consumedcapacity;
   K8s__Io__Api__Resource__V1beta2__DeviceRequestAllocationResult__ConsumedCapacityEntry **consumedcapacity;
+  /*
+   * The calls that the kubelet need not make to the driver for this device.
+   */
+  size_t n_skipnodeoperations;
+  char **skipnodeoperations;
 };
 #define K8S__IO__API__RESOURCE__V1BETA2__DEVICE_REQUEST_ALLOCATION_RESULT__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&k8s__io__api__resource__v1beta2__device_request_allocation_result__descriptor) \
-    , NULL, NULL, NULL, NULL, 0, 0, 0,NULL, 0,NULL, 0,NULL, NULL, 0,NULL }
+    , NULL, NULL, NULL, NULL, 0, 0, 0,NULL, 0,NULL, 0,NULL, NULL, 0,NULL, 0,NULL }
 
 
 /*
@@ -864,10 +897,15 @@ struct  K8s__Io__Api__Resource__V1beta2__DeviceSubRequest
    * The capacity that is needed of each device.
    */
   K8s__Io__Api__Resource__V1beta2__CapacityRequirements *capacity;
+  /*
+   * Attributes that are computed from each device, for the claim's constraints.
+   */
+  size_t n_derivedattributes;
+  K8s__Io__Api__Resource__V1beta2__DeviceDerivedAttribute **derivedattributes;
 };
 #define K8S__IO__API__RESOURCE__V1BETA2__DEVICE_SUB_REQUEST__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&k8s__io__api__resource__v1beta2__device_sub_request__descriptor) \
-    , NULL, NULL, 0,NULL, NULL, 0, 0, 0,NULL, NULL }
+    , NULL, NULL, 0,NULL, NULL, 0, 0, 0,NULL, NULL, 0,NULL }
 
 
 /*
@@ -1075,10 +1113,15 @@ struct  K8s__Io__Api__Resource__V1beta2__ExactDeviceRequest
    * The capacity that is needed of each device.
    */
   K8s__Io__Api__Resource__V1beta2__CapacityRequirements *capacity;
+  /*
+   * Attributes that are computed from each device, for the claim's constraints.
+   */
+  size_t n_derivedattributes;
+  K8s__Io__Api__Resource__V1beta2__DeviceDerivedAttribute **derivedattributes;
 };
 #define K8S__IO__API__RESOURCE__V1BETA2__EXACT_DEVICE_REQUEST__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&k8s__io__api__resource__v1beta2__exact_device_request__descriptor) \
-    , NULL, 0,NULL, NULL, 0, 0, 0, 0, 0,NULL, NULL }
+    , NULL, 0,NULL, NULL, 0, 0, 0, 0, 0,NULL, NULL, 0,NULL }
 
 
 /*
@@ -1107,22 +1150,66 @@ struct  K8s__Io__Api__Resource__V1beta2__NetworkDeviceData
 
 
 /*
- * How an allocated device counts as a resource of its node.
+ * The amount of a node's resource that a device stands for.
  */
-struct  K8s__Io__Api__Resource__V1beta2__NodeAllocatableResourceMapping
+struct  K8s__Io__Api__Resource__V1beta2__NodeAllocatableMapping
 {
   ProtobufCMessage base;
   /*
-   * The capacity whose consumed amount is counted. Devices are counted when it is not set.
+   * The capacity whose consumed amount is counted.
    */
   char *capacitykey;
   /*
-   * The factor for that count. It is 1 when not set.
+   * The factor for that amount.
    */
-  K8s__Io__Apimachinery__Pkg__Api__Resource__Quantity *allocationmultiplier;
+  K8s__Io__Apimachinery__Pkg__Api__Resource__Quantity *capacitymultiplier;
+  /*
+   * The amount for each device, where no capacity is counted.
+   */
+  K8s__Io__Apimachinery__Pkg__Api__Resource__Quantity *devicemultiplier;
 };
-#define K8S__IO__API__RESOURCE__V1BETA2__NODE_ALLOCATABLE_RESOURCE_MAPPING__INIT \
- { PROTOBUF_C_MESSAGE_INIT (&k8s__io__api__resource__v1beta2__node_allocatable_resource_mapping__descriptor) \
+#define K8S__IO__API__RESOURCE__V1BETA2__NODE_ALLOCATABLE_MAPPING__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&k8s__io__api__resource__v1beta2__node_allocatable_mapping__descriptor) \
+    , NULL, NULL, NULL }
+
+
+/*
+ * The amount of a node's resource that using a device costs.
+ */
+struct  K8s__Io__Api__Resource__V1beta2__NodeAllocatableOverhead
+{
+  ProtobufCMessage base;
+  /*
+   * The amount for each pod.
+   */
+  K8s__Io__Apimachinery__Pkg__Api__Resource__Quantity *perpod;
+  /*
+   * The amount for each container.
+   */
+  K8s__Io__Apimachinery__Pkg__Api__Resource__Quantity *percontainer;
+};
+#define K8S__IO__API__RESOURCE__V1BETA2__NODE_ALLOCATABLE_OVERHEAD__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&k8s__io__api__resource__v1beta2__node_allocatable_overhead__descriptor) \
+    , NULL, NULL }
+
+
+/*
+ * How an allocated device counts against one resource of its node.
+ */
+struct  K8s__Io__Api__Resource__V1beta2__NodeAllocatableResource
+{
+  ProtobufCMessage base;
+  /*
+   * The amount that the device stands for.
+   */
+  K8s__Io__Api__Resource__V1beta2__NodeAllocatableMapping *mapping;
+  /*
+   * The amount that using the device costs.
+   */
+  K8s__Io__Api__Resource__V1beta2__NodeAllocatableOverhead *overhead;
+};
+#define K8S__IO__API__RESOURCE__V1BETA2__NODE_ALLOCATABLE_RESOURCE__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&k8s__io__api__resource__v1beta2__node_allocatable_resource__descriptor) \
     , NULL, NULL }
 
 
@@ -1431,10 +1518,19 @@ struct  K8s__Io__Api__Resource__V1beta2__ResourceSliceSpec
    */
   size_t n_sharedcounters;
   K8s__Io__Api__Resource__V1beta2__CounterSet **sharedcounters;
+  /*
+   * The attribute whose value tells the kinds of partitions apart.
+   */
+  char *partitiontypeattribute;
+  /*
+   * The calls that the kubelet need not make to the driver for these devices.
+   */
+  size_t n_skipnodeoperations;
+  char **skipnodeoperations;
 };
 #define K8S__IO__API__RESOURCE__V1BETA2__RESOURCE_SLICE_SPEC__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&k8s__io__api__resource__v1beta2__resource_slice_spec__descriptor) \
-    , NULL, NULL, NULL, NULL, 0, 0, 0,NULL, 0, 0, 0,NULL }
+    , NULL, NULL, NULL, NULL, 0, 0, 0,NULL, 0, 0, 0,NULL, NULL, 0,NULL }
 
 
 /* K8s__Io__Api__Resource__V1beta2__AllocatedDeviceStatus methods */
@@ -1601,9 +1697,9 @@ void   k8s__io__api__resource__v1beta2__device__attributes_entry__init
 /* K8s__Io__Api__Resource__V1beta2__Device__CapacityEntry methods */
 void   k8s__io__api__resource__v1beta2__device__capacity_entry__init
                      (K8s__Io__Api__Resource__V1beta2__Device__CapacityEntry         *message);
-/* K8s__Io__Api__Resource__V1beta2__Device__NodeAllocatableResourceMappingsEntry methods */
-void   k8s__io__api__resource__v1beta2__device__node_allocatable_resource_mappings_entry__init
-                     (K8s__Io__Api__Resource__V1beta2__Device__NodeAllocatableResourceMappingsEntry         *message);
+/* K8s__Io__Api__Resource__V1beta2__Device__NodeAllocatableResourcesEntry methods */
+void   k8s__io__api__resource__v1beta2__device__node_allocatable_resources_entry__init
+                     (K8s__Io__Api__Resource__V1beta2__Device__NodeAllocatableResourcesEntry         *message);
 /* K8s__Io__Api__Resource__V1beta2__Device methods */
 void   k8s__io__api__resource__v1beta2__device__init
                      (K8s__Io__Api__Resource__V1beta2__Device         *message);
@@ -1873,6 +1969,25 @@ K8s__Io__Api__Resource__V1beta2__DeviceCounterConsumption *
 void   k8s__io__api__resource__v1beta2__device_counter_consumption__free_unpacked
                      (K8s__Io__Api__Resource__V1beta2__DeviceCounterConsumption *message,
                       ProtobufCAllocator *allocator);
+/* K8s__Io__Api__Resource__V1beta2__DeviceDerivedAttribute methods */
+void   k8s__io__api__resource__v1beta2__device_derived_attribute__init
+                     (K8s__Io__Api__Resource__V1beta2__DeviceDerivedAttribute         *message);
+size_t k8s__io__api__resource__v1beta2__device_derived_attribute__get_packed_size
+                     (const K8s__Io__Api__Resource__V1beta2__DeviceDerivedAttribute   *message);
+size_t k8s__io__api__resource__v1beta2__device_derived_attribute__pack
+                     (const K8s__Io__Api__Resource__V1beta2__DeviceDerivedAttribute   *message,
+                      uint8_t             *out);
+size_t k8s__io__api__resource__v1beta2__device_derived_attribute__pack_to_buffer
+                     (const K8s__Io__Api__Resource__V1beta2__DeviceDerivedAttribute   *message,
+                      ProtobufCBuffer     *buffer);
+K8s__Io__Api__Resource__V1beta2__DeviceDerivedAttribute *
+       k8s__io__api__resource__v1beta2__device_derived_attribute__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data);
+void   k8s__io__api__resource__v1beta2__device_derived_attribute__free_unpacked
+                     (K8s__Io__Api__Resource__V1beta2__DeviceDerivedAttribute *message,
+                      ProtobufCAllocator *allocator);
 /* K8s__Io__Api__Resource__V1beta2__DeviceRequest methods */
 void   k8s__io__api__resource__v1beta2__device_request__init
                      (K8s__Io__Api__Resource__V1beta2__DeviceRequest         *message);
@@ -2123,24 +2238,62 @@ K8s__Io__Api__Resource__V1beta2__NetworkDeviceData *
 void   k8s__io__api__resource__v1beta2__network_device_data__free_unpacked
                      (K8s__Io__Api__Resource__V1beta2__NetworkDeviceData *message,
                       ProtobufCAllocator *allocator);
-/* K8s__Io__Api__Resource__V1beta2__NodeAllocatableResourceMapping methods */
-void   k8s__io__api__resource__v1beta2__node_allocatable_resource_mapping__init
-                     (K8s__Io__Api__Resource__V1beta2__NodeAllocatableResourceMapping         *message);
-size_t k8s__io__api__resource__v1beta2__node_allocatable_resource_mapping__get_packed_size
-                     (const K8s__Io__Api__Resource__V1beta2__NodeAllocatableResourceMapping   *message);
-size_t k8s__io__api__resource__v1beta2__node_allocatable_resource_mapping__pack
-                     (const K8s__Io__Api__Resource__V1beta2__NodeAllocatableResourceMapping   *message,
+/* K8s__Io__Api__Resource__V1beta2__NodeAllocatableMapping methods */
+void   k8s__io__api__resource__v1beta2__node_allocatable_mapping__init
+                     (K8s__Io__Api__Resource__V1beta2__NodeAllocatableMapping         *message);
+size_t k8s__io__api__resource__v1beta2__node_allocatable_mapping__get_packed_size
+                     (const K8s__Io__Api__Resource__V1beta2__NodeAllocatableMapping   *message);
+size_t k8s__io__api__resource__v1beta2__node_allocatable_mapping__pack
+                     (const K8s__Io__Api__Resource__V1beta2__NodeAllocatableMapping   *message,
                       uint8_t             *out);
-size_t k8s__io__api__resource__v1beta2__node_allocatable_resource_mapping__pack_to_buffer
-                     (const K8s__Io__Api__Resource__V1beta2__NodeAllocatableResourceMapping   *message,
+size_t k8s__io__api__resource__v1beta2__node_allocatable_mapping__pack_to_buffer
+                     (const K8s__Io__Api__Resource__V1beta2__NodeAllocatableMapping   *message,
                       ProtobufCBuffer     *buffer);
-K8s__Io__Api__Resource__V1beta2__NodeAllocatableResourceMapping *
-       k8s__io__api__resource__v1beta2__node_allocatable_resource_mapping__unpack
+K8s__Io__Api__Resource__V1beta2__NodeAllocatableMapping *
+       k8s__io__api__resource__v1beta2__node_allocatable_mapping__unpack
                      (ProtobufCAllocator  *allocator,
                       size_t               len,
                       const uint8_t       *data);
-void   k8s__io__api__resource__v1beta2__node_allocatable_resource_mapping__free_unpacked
-                     (K8s__Io__Api__Resource__V1beta2__NodeAllocatableResourceMapping *message,
+void   k8s__io__api__resource__v1beta2__node_allocatable_mapping__free_unpacked
+                     (K8s__Io__Api__Resource__V1beta2__NodeAllocatableMapping *message,
+                      ProtobufCAllocator *allocator);
+/* K8s__Io__Api__Resource__V1beta2__NodeAllocatableOverhead methods */
+void   k8s__io__api__resource__v1beta2__node_allocatable_overhead__init
+                     (K8s__Io__Api__Resource__V1beta2__NodeAllocatableOverhead         *message);
+size_t k8s__io__api__resource__v1beta2__node_allocatable_overhead__get_packed_size
+                     (const K8s__Io__Api__Resource__V1beta2__NodeAllocatableOverhead   *message);
+size_t k8s__io__api__resource__v1beta2__node_allocatable_overhead__pack
+                     (const K8s__Io__Api__Resource__V1beta2__NodeAllocatableOverhead   *message,
+                      uint8_t             *out);
+size_t k8s__io__api__resource__v1beta2__node_allocatable_overhead__pack_to_buffer
+                     (const K8s__Io__Api__Resource__V1beta2__NodeAllocatableOverhead   *message,
+                      ProtobufCBuffer     *buffer);
+K8s__Io__Api__Resource__V1beta2__NodeAllocatableOverhead *
+       k8s__io__api__resource__v1beta2__node_allocatable_overhead__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data);
+void   k8s__io__api__resource__v1beta2__node_allocatable_overhead__free_unpacked
+                     (K8s__Io__Api__Resource__V1beta2__NodeAllocatableOverhead *message,
+                      ProtobufCAllocator *allocator);
+/* K8s__Io__Api__Resource__V1beta2__NodeAllocatableResource methods */
+void   k8s__io__api__resource__v1beta2__node_allocatable_resource__init
+                     (K8s__Io__Api__Resource__V1beta2__NodeAllocatableResource         *message);
+size_t k8s__io__api__resource__v1beta2__node_allocatable_resource__get_packed_size
+                     (const K8s__Io__Api__Resource__V1beta2__NodeAllocatableResource   *message);
+size_t k8s__io__api__resource__v1beta2__node_allocatable_resource__pack
+                     (const K8s__Io__Api__Resource__V1beta2__NodeAllocatableResource   *message,
+                      uint8_t             *out);
+size_t k8s__io__api__resource__v1beta2__node_allocatable_resource__pack_to_buffer
+                     (const K8s__Io__Api__Resource__V1beta2__NodeAllocatableResource   *message,
+                      ProtobufCBuffer     *buffer);
+K8s__Io__Api__Resource__V1beta2__NodeAllocatableResource *
+       k8s__io__api__resource__v1beta2__node_allocatable_resource__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data);
+void   k8s__io__api__resource__v1beta2__node_allocatable_resource__free_unpacked
+                     (K8s__Io__Api__Resource__V1beta2__NodeAllocatableResource *message,
                       ProtobufCAllocator *allocator);
 /* K8s__Io__Api__Resource__V1beta2__OpaqueDeviceConfiguration methods */
 void   k8s__io__api__resource__v1beta2__opaque_device_configuration__init
@@ -2427,8 +2580,8 @@ typedef void (*K8s__Io__Api__Resource__V1beta2__Device__AttributesEntry_Closure)
 typedef void (*K8s__Io__Api__Resource__V1beta2__Device__CapacityEntry_Closure)
                  (const K8s__Io__Api__Resource__V1beta2__Device__CapacityEntry *message,
                   void *closure_data);
-typedef void (*K8s__Io__Api__Resource__V1beta2__Device__NodeAllocatableResourceMappingsEntry_Closure)
-                 (const K8s__Io__Api__Resource__V1beta2__Device__NodeAllocatableResourceMappingsEntry *message,
+typedef void (*K8s__Io__Api__Resource__V1beta2__Device__NodeAllocatableResourcesEntry_Closure)
+                 (const K8s__Io__Api__Resource__V1beta2__Device__NodeAllocatableResourcesEntry *message,
                   void *closure_data);
 typedef void (*K8s__Io__Api__Resource__V1beta2__Device_Closure)
                  (const K8s__Io__Api__Resource__V1beta2__Device *message,
@@ -2475,6 +2628,9 @@ typedef void (*K8s__Io__Api__Resource__V1beta2__DeviceCounterConsumption__Counte
 typedef void (*K8s__Io__Api__Resource__V1beta2__DeviceCounterConsumption_Closure)
                  (const K8s__Io__Api__Resource__V1beta2__DeviceCounterConsumption *message,
                   void *closure_data);
+typedef void (*K8s__Io__Api__Resource__V1beta2__DeviceDerivedAttribute_Closure)
+                 (const K8s__Io__Api__Resource__V1beta2__DeviceDerivedAttribute *message,
+                  void *closure_data);
 typedef void (*K8s__Io__Api__Resource__V1beta2__DeviceRequest_Closure)
                  (const K8s__Io__Api__Resource__V1beta2__DeviceRequest *message,
                   void *closure_data);
@@ -2517,8 +2673,14 @@ typedef void (*K8s__Io__Api__Resource__V1beta2__ExactDeviceRequest_Closure)
 typedef void (*K8s__Io__Api__Resource__V1beta2__NetworkDeviceData_Closure)
                  (const K8s__Io__Api__Resource__V1beta2__NetworkDeviceData *message,
                   void *closure_data);
-typedef void (*K8s__Io__Api__Resource__V1beta2__NodeAllocatableResourceMapping_Closure)
-                 (const K8s__Io__Api__Resource__V1beta2__NodeAllocatableResourceMapping *message,
+typedef void (*K8s__Io__Api__Resource__V1beta2__NodeAllocatableMapping_Closure)
+                 (const K8s__Io__Api__Resource__V1beta2__NodeAllocatableMapping *message,
+                  void *closure_data);
+typedef void (*K8s__Io__Api__Resource__V1beta2__NodeAllocatableOverhead_Closure)
+                 (const K8s__Io__Api__Resource__V1beta2__NodeAllocatableOverhead *message,
+                  void *closure_data);
+typedef void (*K8s__Io__Api__Resource__V1beta2__NodeAllocatableResource_Closure)
+                 (const K8s__Io__Api__Resource__V1beta2__NodeAllocatableResource *message,
                   void *closure_data);
 typedef void (*K8s__Io__Api__Resource__V1beta2__OpaqueDeviceConfiguration_Closure)
                  (const K8s__Io__Api__Resource__V1beta2__OpaqueDeviceConfiguration *message,
@@ -2578,7 +2740,7 @@ extern const ProtobufCMessageDescriptor k8s__io__api__resource__v1beta2__counter
 extern const ProtobufCMessageDescriptor k8s__io__api__resource__v1beta2__device__descriptor;
 extern const ProtobufCMessageDescriptor k8s__io__api__resource__v1beta2__device__attributes_entry__descriptor;
 extern const ProtobufCMessageDescriptor k8s__io__api__resource__v1beta2__device__capacity_entry__descriptor;
-extern const ProtobufCMessageDescriptor k8s__io__api__resource__v1beta2__device__node_allocatable_resource_mappings_entry__descriptor;
+extern const ProtobufCMessageDescriptor k8s__io__api__resource__v1beta2__device__node_allocatable_resources_entry__descriptor;
 extern const ProtobufCMessageDescriptor k8s__io__api__resource__v1beta2__device_allocation_configuration__descriptor;
 extern const ProtobufCMessageDescriptor k8s__io__api__resource__v1beta2__device_allocation_result__descriptor;
 extern const ProtobufCMessageDescriptor k8s__io__api__resource__v1beta2__device_attribute__descriptor;
@@ -2593,6 +2755,7 @@ extern const ProtobufCMessageDescriptor k8s__io__api__resource__v1beta2__device_
 extern const ProtobufCMessageDescriptor k8s__io__api__resource__v1beta2__device_constraint__descriptor;
 extern const ProtobufCMessageDescriptor k8s__io__api__resource__v1beta2__device_counter_consumption__descriptor;
 extern const ProtobufCMessageDescriptor k8s__io__api__resource__v1beta2__device_counter_consumption__counters_entry__descriptor;
+extern const ProtobufCMessageDescriptor k8s__io__api__resource__v1beta2__device_derived_attribute__descriptor;
 extern const ProtobufCMessageDescriptor k8s__io__api__resource__v1beta2__device_request__descriptor;
 extern const ProtobufCMessageDescriptor k8s__io__api__resource__v1beta2__device_request_allocation_result__descriptor;
 extern const ProtobufCMessageDescriptor k8s__io__api__resource__v1beta2__device_request_allocation_result__consumed_capacity_entry__descriptor;
@@ -2607,7 +2770,9 @@ extern const ProtobufCMessageDescriptor k8s__io__api__resource__v1beta2__device_
 extern const ProtobufCMessageDescriptor k8s__io__api__resource__v1beta2__device_toleration__descriptor;
 extern const ProtobufCMessageDescriptor k8s__io__api__resource__v1beta2__exact_device_request__descriptor;
 extern const ProtobufCMessageDescriptor k8s__io__api__resource__v1beta2__network_device_data__descriptor;
-extern const ProtobufCMessageDescriptor k8s__io__api__resource__v1beta2__node_allocatable_resource_mapping__descriptor;
+extern const ProtobufCMessageDescriptor k8s__io__api__resource__v1beta2__node_allocatable_mapping__descriptor;
+extern const ProtobufCMessageDescriptor k8s__io__api__resource__v1beta2__node_allocatable_overhead__descriptor;
+extern const ProtobufCMessageDescriptor k8s__io__api__resource__v1beta2__node_allocatable_resource__descriptor;
 extern const ProtobufCMessageDescriptor k8s__io__api__resource__v1beta2__opaque_device_configuration__descriptor;
 extern const ProtobufCMessageDescriptor k8s__io__api__resource__v1beta2__resource_claim__descriptor;
 extern const ProtobufCMessageDescriptor k8s__io__api__resource__v1beta2__resource_claim_consumer_reference__descriptor;

@@ -322,6 +322,51 @@ void   k8s__io__api__storage__v1__csinode_spec__free_unpacked
   assert(message->base.descriptor == &k8s__io__api__storage__v1__csinode_spec__descriptor);
   protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
 }
+void   k8s__io__api__storage__v1__csinode_status__init
+                     (K8s__Io__Api__Storage__V1__CSINodeStatus         *message)
+{
+  static const K8s__Io__Api__Storage__V1__CSINodeStatus init_value = K8S__IO__API__STORAGE__V1__CSINODE_STATUS__INIT;
+  *message = init_value;
+}
+size_t k8s__io__api__storage__v1__csinode_status__get_packed_size
+                     (const K8s__Io__Api__Storage__V1__CSINodeStatus *message)
+{
+  assert(message->base.descriptor == &k8s__io__api__storage__v1__csinode_status__descriptor);
+  return protobuf_c_message_get_packed_size ((const ProtobufCMessage*)(message));
+}
+size_t k8s__io__api__storage__v1__csinode_status__pack
+                     (const K8s__Io__Api__Storage__V1__CSINodeStatus *message,
+                      uint8_t       *out)
+{
+  assert(message->base.descriptor == &k8s__io__api__storage__v1__csinode_status__descriptor);
+  return protobuf_c_message_pack ((const ProtobufCMessage*)message, out);
+}
+size_t k8s__io__api__storage__v1__csinode_status__pack_to_buffer
+                     (const K8s__Io__Api__Storage__V1__CSINodeStatus *message,
+                      ProtobufCBuffer *buffer)
+{
+  assert(message->base.descriptor == &k8s__io__api__storage__v1__csinode_status__descriptor);
+  return protobuf_c_message_pack_to_buffer ((const ProtobufCMessage*)message, buffer);
+}
+K8s__Io__Api__Storage__V1__CSINodeStatus *
+       k8s__io__api__storage__v1__csinode_status__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data)
+{
+  return (K8s__Io__Api__Storage__V1__CSINodeStatus *)
+     protobuf_c_message_unpack (&k8s__io__api__storage__v1__csinode_status__descriptor,
+                                allocator, len, data);
+}
+void   k8s__io__api__storage__v1__csinode_status__free_unpacked
+                     (K8s__Io__Api__Storage__V1__CSINodeStatus *message,
+                      ProtobufCAllocator *allocator)
+{
+  if(!message)
+    return;
+  assert(message->base.descriptor == &k8s__io__api__storage__v1__csinode_status__descriptor);
+  protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
+}
 void   k8s__io__api__storage__v1__csistorage_capacity__init
                      (K8s__Io__Api__Storage__V1__CSIStorageCapacity         *message)
 {
@@ -506,6 +551,96 @@ void   k8s__io__api__storage__v1__storage_class_list__free_unpacked
   if(!message)
     return;
   assert(message->base.descriptor == &k8s__io__api__storage__v1__storage_class_list__descriptor);
+  protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
+}
+void   k8s__io__api__storage__v1__storage_health__init
+                     (K8s__Io__Api__Storage__V1__StorageHealth         *message)
+{
+  static const K8s__Io__Api__Storage__V1__StorageHealth init_value = K8S__IO__API__STORAGE__V1__STORAGE_HEALTH__INIT;
+  *message = init_value;
+}
+size_t k8s__io__api__storage__v1__storage_health__get_packed_size
+                     (const K8s__Io__Api__Storage__V1__StorageHealth *message)
+{
+  assert(message->base.descriptor == &k8s__io__api__storage__v1__storage_health__descriptor);
+  return protobuf_c_message_get_packed_size ((const ProtobufCMessage*)(message));
+}
+size_t k8s__io__api__storage__v1__storage_health__pack
+                     (const K8s__Io__Api__Storage__V1__StorageHealth *message,
+                      uint8_t       *out)
+{
+  assert(message->base.descriptor == &k8s__io__api__storage__v1__storage_health__descriptor);
+  return protobuf_c_message_pack ((const ProtobufCMessage*)message, out);
+}
+size_t k8s__io__api__storage__v1__storage_health__pack_to_buffer
+                     (const K8s__Io__Api__Storage__V1__StorageHealth *message,
+                      ProtobufCBuffer *buffer)
+{
+  assert(message->base.descriptor == &k8s__io__api__storage__v1__storage_health__descriptor);
+  return protobuf_c_message_pack_to_buffer ((const ProtobufCMessage*)message, buffer);
+}
+K8s__Io__Api__Storage__V1__StorageHealth *
+       k8s__io__api__storage__v1__storage_health__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data)
+{
+  return (K8s__Io__Api__Storage__V1__StorageHealth *)
+     protobuf_c_message_unpack (&k8s__io__api__storage__v1__storage_health__descriptor,
+                                allocator, len, data);
+}
+void   k8s__io__api__storage__v1__storage_health__free_unpacked
+                     (K8s__Io__Api__Storage__V1__StorageHealth *message,
+                      ProtobufCAllocator *allocator)
+{
+  if(!message)
+    return;
+  assert(message->base.descriptor == &k8s__io__api__storage__v1__storage_health__descriptor);
+  protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
+}
+void   k8s__io__api__storage__v1__storage_health_condition__init
+                     (K8s__Io__Api__Storage__V1__StorageHealthCondition         *message)
+{
+  static const K8s__Io__Api__Storage__V1__StorageHealthCondition init_value = K8S__IO__API__STORAGE__V1__STORAGE_HEALTH_CONDITION__INIT;
+  *message = init_value;
+}
+size_t k8s__io__api__storage__v1__storage_health_condition__get_packed_size
+                     (const K8s__Io__Api__Storage__V1__StorageHealthCondition *message)
+{
+  assert(message->base.descriptor == &k8s__io__api__storage__v1__storage_health_condition__descriptor);
+  return protobuf_c_message_get_packed_size ((const ProtobufCMessage*)(message));
+}
+size_t k8s__io__api__storage__v1__storage_health_condition__pack
+                     (const K8s__Io__Api__Storage__V1__StorageHealthCondition *message,
+                      uint8_t       *out)
+{
+  assert(message->base.descriptor == &k8s__io__api__storage__v1__storage_health_condition__descriptor);
+  return protobuf_c_message_pack ((const ProtobufCMessage*)message, out);
+}
+size_t k8s__io__api__storage__v1__storage_health_condition__pack_to_buffer
+                     (const K8s__Io__Api__Storage__V1__StorageHealthCondition *message,
+                      ProtobufCBuffer *buffer)
+{
+  assert(message->base.descriptor == &k8s__io__api__storage__v1__storage_health_condition__descriptor);
+  return protobuf_c_message_pack_to_buffer ((const ProtobufCMessage*)message, buffer);
+}
+K8s__Io__Api__Storage__V1__StorageHealthCondition *
+       k8s__io__api__storage__v1__storage_health_condition__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data)
+{
+  return (K8s__Io__Api__Storage__V1__StorageHealthCondition *)
+     protobuf_c_message_unpack (&k8s__io__api__storage__v1__storage_health_condition__descriptor,
+                                allocator, len, data);
+}
+void   k8s__io__api__storage__v1__storage_health_condition__free_unpacked
+                     (K8s__Io__Api__Storage__V1__StorageHealthCondition *message,
+                      ProtobufCAllocator *allocator)
+{
+  if(!message)
+    return;
+  assert(message->base.descriptor == &k8s__io__api__storage__v1__storage_health_condition__descriptor);
   protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
 }
 void   k8s__io__api__storage__v1__token_request__init
@@ -1240,7 +1375,7 @@ const ProtobufCMessageDescriptor k8s__io__api__storage__v1__csidriver_spec__desc
   (ProtobufCMessageInit) k8s__io__api__storage__v1__csidriver_spec__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor k8s__io__api__storage__v1__csinode__field_descriptors[2] =
+static const ProtobufCFieldDescriptor k8s__io__api__storage__v1__csinode__field_descriptors[3] =
 {
   {
     "metadata",
@@ -1266,15 +1401,28 @@ static const ProtobufCFieldDescriptor k8s__io__api__storage__v1__csinode__field_
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "status",
+    3,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(K8s__Io__Api__Storage__V1__CSINode, status),
+    &k8s__io__api__storage__v1__csinode_status__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned k8s__io__api__storage__v1__csinode__field_indices_by_name[] = {
   0,   /* field[0] = metadata */
   1,   /* field[1] = spec */
+  2,   /* field[2] = status */
 };
 static const ProtobufCIntRange k8s__io__api__storage__v1__csinode__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 2 }
+  { 0, 3 }
 };
 const ProtobufCMessageDescriptor k8s__io__api__storage__v1__csinode__descriptor =
 {
@@ -1284,7 +1432,7 @@ const ProtobufCMessageDescriptor k8s__io__api__storage__v1__csinode__descriptor 
   "K8s__Io__Api__Storage__V1__CSINode",
   "k8s.io.api.storage.v1",
   sizeof(K8s__Io__Api__Storage__V1__CSINode),
-  2,
+  3,
   k8s__io__api__storage__v1__csinode__field_descriptors,
   k8s__io__api__storage__v1__csinode__field_indices_by_name,
   1,  k8s__io__api__storage__v1__csinode__number_ranges,
@@ -1455,6 +1603,44 @@ const ProtobufCMessageDescriptor k8s__io__api__storage__v1__csinode_spec__descri
   k8s__io__api__storage__v1__csinode_spec__field_indices_by_name,
   1,  k8s__io__api__storage__v1__csinode_spec__number_ranges,
   (ProtobufCMessageInit) k8s__io__api__storage__v1__csinode_spec__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor k8s__io__api__storage__v1__csinode_status__field_descriptors[1] =
+{
+  {
+    "storageHealth",
+    1,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(K8s__Io__Api__Storage__V1__CSINodeStatus, n_storagehealth),
+    offsetof(K8s__Io__Api__Storage__V1__CSINodeStatus, storagehealth),
+    &k8s__io__api__storage__v1__storage_health__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned k8s__io__api__storage__v1__csinode_status__field_indices_by_name[] = {
+  0,   /* field[0] = storageHealth */
+};
+static const ProtobufCIntRange k8s__io__api__storage__v1__csinode_status__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 1 }
+};
+const ProtobufCMessageDescriptor k8s__io__api__storage__v1__csinode_status__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "k8s.io.api.storage.v1.CSINodeStatus",
+  "CSINodeStatus",
+  "K8s__Io__Api__Storage__V1__CSINodeStatus",
+  "k8s.io.api.storage.v1",
+  sizeof(K8s__Io__Api__Storage__V1__CSINodeStatus),
+  1,
+  k8s__io__api__storage__v1__csinode_status__field_descriptors,
+  k8s__io__api__storage__v1__csinode_status__field_indices_by_name,
+  1,  k8s__io__api__storage__v1__csinode_status__number_ranges,
+  (ProtobufCMessageInit) k8s__io__api__storage__v1__csinode_status__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
 static const ProtobufCFieldDescriptor k8s__io__api__storage__v1__csistorage_capacity__field_descriptors[5] =
@@ -1827,6 +2013,160 @@ const ProtobufCMessageDescriptor k8s__io__api__storage__v1__storage_class_list__
   k8s__io__api__storage__v1__storage_class_list__field_indices_by_name,
   1,  k8s__io__api__storage__v1__storage_class_list__number_ranges,
   (ProtobufCMessageInit) k8s__io__api__storage__v1__storage_class_list__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor k8s__io__api__storage__v1__storage_health__field_descriptors[2] =
+{
+  {
+    "name",
+    1,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_STRING,
+    0,   /* quantifier_offset */
+    offsetof(K8s__Io__Api__Storage__V1__StorageHealth, name),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "healthConditions",
+    2,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(K8s__Io__Api__Storage__V1__StorageHealth, n_healthconditions),
+    offsetof(K8s__Io__Api__Storage__V1__StorageHealth, healthconditions),
+    &k8s__io__api__storage__v1__storage_health_condition__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned k8s__io__api__storage__v1__storage_health__field_indices_by_name[] = {
+  1,   /* field[1] = healthConditions */
+  0,   /* field[0] = name */
+};
+static const ProtobufCIntRange k8s__io__api__storage__v1__storage_health__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 2 }
+};
+const ProtobufCMessageDescriptor k8s__io__api__storage__v1__storage_health__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "k8s.io.api.storage.v1.StorageHealth",
+  "StorageHealth",
+  "K8s__Io__Api__Storage__V1__StorageHealth",
+  "k8s.io.api.storage.v1",
+  sizeof(K8s__Io__Api__Storage__V1__StorageHealth),
+  2,
+  k8s__io__api__storage__v1__storage_health__field_descriptors,
+  k8s__io__api__storage__v1__storage_health__field_indices_by_name,
+  1,  k8s__io__api__storage__v1__storage_health__number_ranges,
+  (ProtobufCMessageInit) k8s__io__api__storage__v1__storage_health__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor k8s__io__api__storage__v1__storage_health_condition__field_descriptors[6] =
+{
+  {
+    "status",
+    1,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_STRING,
+    0,   /* quantifier_offset */
+    offsetof(K8s__Io__Api__Storage__V1__StorageHealthCondition, status),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "reason",
+    2,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_STRING,
+    0,   /* quantifier_offset */
+    offsetof(K8s__Io__Api__Storage__V1__StorageHealthCondition, reason),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "message",
+    3,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_STRING,
+    0,   /* quantifier_offset */
+    offsetof(K8s__Io__Api__Storage__V1__StorageHealthCondition, message),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "accessMode",
+    4,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_STRING,
+    0,   /* quantifier_offset */
+    offsetof(K8s__Io__Api__Storage__V1__StorageHealthCondition, accessmode),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "volumeMode",
+    5,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_STRING,
+    0,   /* quantifier_offset */
+    offsetof(K8s__Io__Api__Storage__V1__StorageHealthCondition, volumemode),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "lastTransitionTime",
+    6,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(K8s__Io__Api__Storage__V1__StorageHealthCondition, lasttransitiontime),
+    &k8s__io__apimachinery__pkg__apis__meta__v1__time__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned k8s__io__api__storage__v1__storage_health_condition__field_indices_by_name[] = {
+  3,   /* field[3] = accessMode */
+  5,   /* field[5] = lastTransitionTime */
+  2,   /* field[2] = message */
+  1,   /* field[1] = reason */
+  0,   /* field[0] = status */
+  4,   /* field[4] = volumeMode */
+};
+static const ProtobufCIntRange k8s__io__api__storage__v1__storage_health_condition__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 6 }
+};
+const ProtobufCMessageDescriptor k8s__io__api__storage__v1__storage_health_condition__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "k8s.io.api.storage.v1.StorageHealthCondition",
+  "StorageHealthCondition",
+  "K8s__Io__Api__Storage__V1__StorageHealthCondition",
+  "k8s.io.api.storage.v1",
+  sizeof(K8s__Io__Api__Storage__V1__StorageHealthCondition),
+  6,
+  k8s__io__api__storage__v1__storage_health_condition__field_descriptors,
+  k8s__io__api__storage__v1__storage_health_condition__field_indices_by_name,
+  1,  k8s__io__api__storage__v1__storage_health_condition__number_ranges,
+  (ProtobufCMessageInit) k8s__io__api__storage__v1__storage_health_condition__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
 static const ProtobufCFieldDescriptor k8s__io__api__storage__v1__token_request__field_descriptors[2] =

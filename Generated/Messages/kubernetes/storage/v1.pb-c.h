@@ -26,11 +26,14 @@ typedef struct K8s__Io__Api__Storage__V1__CSINode K8s__Io__Api__Storage__V1__CSI
 typedef struct K8s__Io__Api__Storage__V1__CSINodeDriver K8s__Io__Api__Storage__V1__CSINodeDriver;
 typedef struct K8s__Io__Api__Storage__V1__CSINodeList K8s__Io__Api__Storage__V1__CSINodeList;
 typedef struct K8s__Io__Api__Storage__V1__CSINodeSpec K8s__Io__Api__Storage__V1__CSINodeSpec;
+typedef struct K8s__Io__Api__Storage__V1__CSINodeStatus K8s__Io__Api__Storage__V1__CSINodeStatus;
 typedef struct K8s__Io__Api__Storage__V1__CSIStorageCapacity K8s__Io__Api__Storage__V1__CSIStorageCapacity;
 typedef struct K8s__Io__Api__Storage__V1__CSIStorageCapacityList K8s__Io__Api__Storage__V1__CSIStorageCapacityList;
 typedef struct K8s__Io__Api__Storage__V1__StorageClass K8s__Io__Api__Storage__V1__StorageClass;
 typedef struct K8s__Io__Api__Storage__V1__StorageClass__ParametersEntry K8s__Io__Api__Storage__V1__StorageClass__ParametersEntry;
 typedef struct K8s__Io__Api__Storage__V1__StorageClassList K8s__Io__Api__Storage__V1__StorageClassList;
+typedef struct K8s__Io__Api__Storage__V1__StorageHealth K8s__Io__Api__Storage__V1__StorageHealth;
+typedef struct K8s__Io__Api__Storage__V1__StorageHealthCondition K8s__Io__Api__Storage__V1__StorageHealthCondition;
 typedef struct K8s__Io__Api__Storage__V1__TokenRequest K8s__Io__Api__Storage__V1__TokenRequest;
 typedef struct K8s__Io__Api__Storage__V1__VolumeAttachment K8s__Io__Api__Storage__V1__VolumeAttachment;
 typedef struct K8s__Io__Api__Storage__V1__VolumeAttachmentList K8s__Io__Api__Storage__V1__VolumeAttachmentList;
@@ -172,10 +175,14 @@ struct  K8s__Io__Api__Storage__V1__CSINode
    * The drivers.
    */
   K8s__Io__Api__Storage__V1__CSINodeSpec *spec;
+  /*
+   * The state of the node's drivers.
+   */
+  K8s__Io__Api__Storage__V1__CSINodeStatus *status;
 };
 #define K8S__IO__API__STORAGE__V1__CSINODE__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&k8s__io__api__storage__v1__csinode__descriptor) \
-    , NULL, NULL }
+    , NULL, NULL, NULL }
 
 
 /*
@@ -242,6 +249,23 @@ struct  K8s__Io__Api__Storage__V1__CSINodeSpec
 };
 #define K8S__IO__API__STORAGE__V1__CSINODE_SPEC__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&k8s__io__api__storage__v1__csinode_spec__descriptor) \
+    , 0,NULL }
+
+
+/*
+ * The state of a node's CSI drivers.
+ */
+struct  K8s__Io__Api__Storage__V1__CSINodeStatus
+{
+  ProtobufCMessage base;
+  /*
+   * The health of the storage behind each driver.
+   */
+  size_t n_storagehealth;
+  K8s__Io__Api__Storage__V1__StorageHealth **storagehealth;
+};
+#define K8S__IO__API__STORAGE__V1__CSINODE_STATUS__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&k8s__io__api__storage__v1__csinode_status__descriptor) \
     , 0,NULL }
 
 
@@ -376,6 +400,63 @@ struct  K8s__Io__Api__Storage__V1__StorageClassList
 #define K8S__IO__API__STORAGE__V1__STORAGE_CLASS_LIST__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&k8s__io__api__storage__v1__storage_class_list__descriptor) \
     , NULL, 0,NULL }
+
+
+/*
+ * The health of the storage behind one driver, as a node sees it.
+ */
+struct  K8s__Io__Api__Storage__V1__StorageHealth
+{
+  ProtobufCMessage base;
+  /*
+   * The name of the driver.
+   */
+  char *name;
+  /*
+   * The problems. Healthy storage has none.
+   */
+  size_t n_healthconditions;
+  K8s__Io__Api__Storage__V1__StorageHealthCondition **healthconditions;
+};
+#define K8S__IO__API__STORAGE__V1__STORAGE_HEALTH__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&k8s__io__api__storage__v1__storage_health__descriptor) \
+    , NULL, 0,NULL }
+
+
+/*
+ * A problem of a driver's storage.
+ */
+struct  K8s__Io__Api__Storage__V1__StorageHealthCondition
+{
+  ProtobufCMessage base;
+  /*
+   * StorageUnreachable or StorageDegraded.
+   */
+  char *status;
+  /*
+   * One word in CamelCase, for programs, on the problem.
+   */
+  char *reason;
+  /*
+   * A sentence, for people, on the problem.
+   */
+  char *message;
+  /*
+   * The access mode that is affected, if not all are.
+   */
+  char *accessmode;
+  /*
+   * The volume mode that is affected, if not both are.
+   */
+  char *volumemode;
+  /*
+   * When the problem began.
+   */
+  K8s__Io__Apimachinery__Pkg__Apis__Meta__V1__Time *lasttransitiontime;
+};
+#define K8S__IO__API__STORAGE__V1__STORAGE_HEALTH_CONDITION__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&k8s__io__api__storage__v1__storage_health_condition__descriptor) \
+    , NULL, NULL, NULL, NULL, NULL, NULL }
 
 
 /*
@@ -761,6 +842,25 @@ K8s__Io__Api__Storage__V1__CSINodeSpec *
 void   k8s__io__api__storage__v1__csinode_spec__free_unpacked
                      (K8s__Io__Api__Storage__V1__CSINodeSpec *message,
                       ProtobufCAllocator *allocator);
+/* K8s__Io__Api__Storage__V1__CSINodeStatus methods */
+void   k8s__io__api__storage__v1__csinode_status__init
+                     (K8s__Io__Api__Storage__V1__CSINodeStatus         *message);
+size_t k8s__io__api__storage__v1__csinode_status__get_packed_size
+                     (const K8s__Io__Api__Storage__V1__CSINodeStatus   *message);
+size_t k8s__io__api__storage__v1__csinode_status__pack
+                     (const K8s__Io__Api__Storage__V1__CSINodeStatus   *message,
+                      uint8_t             *out);
+size_t k8s__io__api__storage__v1__csinode_status__pack_to_buffer
+                     (const K8s__Io__Api__Storage__V1__CSINodeStatus   *message,
+                      ProtobufCBuffer     *buffer);
+K8s__Io__Api__Storage__V1__CSINodeStatus *
+       k8s__io__api__storage__v1__csinode_status__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data);
+void   k8s__io__api__storage__v1__csinode_status__free_unpacked
+                     (K8s__Io__Api__Storage__V1__CSINodeStatus *message,
+                      ProtobufCAllocator *allocator);
 /* K8s__Io__Api__Storage__V1__CSIStorageCapacity methods */
 void   k8s__io__api__storage__v1__csistorage_capacity__init
                      (K8s__Io__Api__Storage__V1__CSIStorageCapacity         *message);
@@ -839,6 +939,44 @@ K8s__Io__Api__Storage__V1__StorageClassList *
                       const uint8_t       *data);
 void   k8s__io__api__storage__v1__storage_class_list__free_unpacked
                      (K8s__Io__Api__Storage__V1__StorageClassList *message,
+                      ProtobufCAllocator *allocator);
+/* K8s__Io__Api__Storage__V1__StorageHealth methods */
+void   k8s__io__api__storage__v1__storage_health__init
+                     (K8s__Io__Api__Storage__V1__StorageHealth         *message);
+size_t k8s__io__api__storage__v1__storage_health__get_packed_size
+                     (const K8s__Io__Api__Storage__V1__StorageHealth   *message);
+size_t k8s__io__api__storage__v1__storage_health__pack
+                     (const K8s__Io__Api__Storage__V1__StorageHealth   *message,
+                      uint8_t             *out);
+size_t k8s__io__api__storage__v1__storage_health__pack_to_buffer
+                     (const K8s__Io__Api__Storage__V1__StorageHealth   *message,
+                      ProtobufCBuffer     *buffer);
+K8s__Io__Api__Storage__V1__StorageHealth *
+       k8s__io__api__storage__v1__storage_health__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data);
+void   k8s__io__api__storage__v1__storage_health__free_unpacked
+                     (K8s__Io__Api__Storage__V1__StorageHealth *message,
+                      ProtobufCAllocator *allocator);
+/* K8s__Io__Api__Storage__V1__StorageHealthCondition methods */
+void   k8s__io__api__storage__v1__storage_health_condition__init
+                     (K8s__Io__Api__Storage__V1__StorageHealthCondition         *message);
+size_t k8s__io__api__storage__v1__storage_health_condition__get_packed_size
+                     (const K8s__Io__Api__Storage__V1__StorageHealthCondition   *message);
+size_t k8s__io__api__storage__v1__storage_health_condition__pack
+                     (const K8s__Io__Api__Storage__V1__StorageHealthCondition   *message,
+                      uint8_t             *out);
+size_t k8s__io__api__storage__v1__storage_health_condition__pack_to_buffer
+                     (const K8s__Io__Api__Storage__V1__StorageHealthCondition   *message,
+                      ProtobufCBuffer     *buffer);
+K8s__Io__Api__Storage__V1__StorageHealthCondition *
+       k8s__io__api__storage__v1__storage_health_condition__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data);
+void   k8s__io__api__storage__v1__storage_health_condition__free_unpacked
+                     (K8s__Io__Api__Storage__V1__StorageHealthCondition *message,
                       ProtobufCAllocator *allocator);
 /* K8s__Io__Api__Storage__V1__TokenRequest methods */
 void   k8s__io__api__storage__v1__token_request__init
@@ -1059,6 +1197,9 @@ typedef void (*K8s__Io__Api__Storage__V1__CSINodeList_Closure)
 typedef void (*K8s__Io__Api__Storage__V1__CSINodeSpec_Closure)
                  (const K8s__Io__Api__Storage__V1__CSINodeSpec *message,
                   void *closure_data);
+typedef void (*K8s__Io__Api__Storage__V1__CSINodeStatus_Closure)
+                 (const K8s__Io__Api__Storage__V1__CSINodeStatus *message,
+                  void *closure_data);
 typedef void (*K8s__Io__Api__Storage__V1__CSIStorageCapacity_Closure)
                  (const K8s__Io__Api__Storage__V1__CSIStorageCapacity *message,
                   void *closure_data);
@@ -1073,6 +1214,12 @@ typedef void (*K8s__Io__Api__Storage__V1__StorageClass_Closure)
                   void *closure_data);
 typedef void (*K8s__Io__Api__Storage__V1__StorageClassList_Closure)
                  (const K8s__Io__Api__Storage__V1__StorageClassList *message,
+                  void *closure_data);
+typedef void (*K8s__Io__Api__Storage__V1__StorageHealth_Closure)
+                 (const K8s__Io__Api__Storage__V1__StorageHealth *message,
+                  void *closure_data);
+typedef void (*K8s__Io__Api__Storage__V1__StorageHealthCondition_Closure)
+                 (const K8s__Io__Api__Storage__V1__StorageHealthCondition *message,
                   void *closure_data);
 typedef void (*K8s__Io__Api__Storage__V1__TokenRequest_Closure)
                  (const K8s__Io__Api__Storage__V1__TokenRequest *message,
@@ -1123,11 +1270,14 @@ extern const ProtobufCMessageDescriptor k8s__io__api__storage__v1__csinode__desc
 extern const ProtobufCMessageDescriptor k8s__io__api__storage__v1__csinode_driver__descriptor;
 extern const ProtobufCMessageDescriptor k8s__io__api__storage__v1__csinode_list__descriptor;
 extern const ProtobufCMessageDescriptor k8s__io__api__storage__v1__csinode_spec__descriptor;
+extern const ProtobufCMessageDescriptor k8s__io__api__storage__v1__csinode_status__descriptor;
 extern const ProtobufCMessageDescriptor k8s__io__api__storage__v1__csistorage_capacity__descriptor;
 extern const ProtobufCMessageDescriptor k8s__io__api__storage__v1__csistorage_capacity_list__descriptor;
 extern const ProtobufCMessageDescriptor k8s__io__api__storage__v1__storage_class__descriptor;
 extern const ProtobufCMessageDescriptor k8s__io__api__storage__v1__storage_class__parameters_entry__descriptor;
 extern const ProtobufCMessageDescriptor k8s__io__api__storage__v1__storage_class_list__descriptor;
+extern const ProtobufCMessageDescriptor k8s__io__api__storage__v1__storage_health__descriptor;
+extern const ProtobufCMessageDescriptor k8s__io__api__storage__v1__storage_health_condition__descriptor;
 extern const ProtobufCMessageDescriptor k8s__io__api__storage__v1__token_request__descriptor;
 extern const ProtobufCMessageDescriptor k8s__io__api__storage__v1__volume_attachment__descriptor;
 extern const ProtobufCMessageDescriptor k8s__io__api__storage__v1__volume_attachment_list__descriptor;

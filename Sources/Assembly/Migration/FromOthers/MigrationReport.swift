@@ -111,7 +111,7 @@ struct MigrationReport {
         }
         if !self.inventory.partlyKnown.isEmpty {
             notes.append(
-                "These objects have fields that Kubernetes 1.36 does not know, and lose them at their next update:"
+                "These objects have fields that Kubernetes 1.37 does not know, and lose them at their next update:"
                     + Self.list(self.inventory.partlyKnown)
             )
         }

@@ -14,7 +14,7 @@ package enum ProgramVersion {
     /// Martlet's own version, that of the Kubernetes API it serves, its data format, and the Git commit of its sources.
     package static var text: String {
         let commit = Self.commit.withLock { $0 }
-        return "martlet \(Self.release) (Kubernetes v1.36, data format \(Self.dataFormat), commit \(commit))"
+        return "martlet \(Self.release) (Kubernetes v1.37, data format \(Self.dataFormat), commit \(commit))"
     }
 
     /// Returns the data format in the `text` of a program; 0 for one from before there were any.

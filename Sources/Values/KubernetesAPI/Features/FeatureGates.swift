@@ -1,4 +1,4 @@
-/// The feature gates of a component: the defaults of Kubernetes 1.36, and the user's choices.
+/// The feature gates of a component: the defaults of Kubernetes 1.37, and the user's choices.
 package struct FeatureGates: Hashable, Sendable, CustomStringConvertible {
     /// An error from parsing a list of feature gates.
     package struct ParsingError: Error, CustomStringConvertible {
@@ -23,7 +23,7 @@ package struct FeatureGates: Hashable, Sendable, CustomStringConvertible {
         self = choices.isEmpty ? Self.defaults : Self(choices: Dictionary(uniqueKeysWithValues: choices))
     }
 
-    /// Parses a flag value such as `HPAScaleToZero=true,AllBeta=true,EnvFiles=false`. A setting for one feature
+    /// Parses a flag value such as `AllBeta=false,EnvFiles=true`. A setting for one feature
     /// overrides one for all features, and a later setting overrides an earlier one.
     /// - Throws: for a gate that Kubernetes does not have, or has locked to the other value.
     package init(parsing text: String) throws(ParsingError) {
@@ -63,6 +63,11 @@ package struct FeatureGates: Hashable, Sendable, CustomStringConvertible {
 
     /// True if the feature gate is enabled.
     package func has(_ feature: Feature) -> Bool { self.enabled.contains(feature) }
+
+    /// True if the gate was switched on by its name or by `AllBeta`, and is not merely on by default.
+    func isAskedFor(_ feature: Feature) -> Bool {
+        self.choices[feature.rawValue] ?? Self.groups[.beta].flatMap { self.choices[$0] } ?? false
+    }
 
     /// True if the gate of this name is enabled. A gate that Kubernetes has removed counts as enabled.
     package func has(named name: String) -> Bool {

@@ -9,22 +9,11 @@ extension ResourceV1.DeviceToleration {
     }
 }
 
-extension ResourceV1beta2.DeviceTaintRule {
-    /// The rule's taint, as ResourceSlices have theirs.
-    package var deviceTaint: ResourceV1.DeviceTaint {
-        let taint = self.spec.taint
-        return ResourceV1.DeviceTaint {
-            $0.key = taint.key
-            $0.value = taint.value
-            $0.effect = taint.effect
-            $0.timeAdded = taint.timeAdded
-        }
-    }
-
+extension ResourceV1.DeviceTaintRule {
     /// The taint that the rule puts on a device; nil if it does not select it. Without a selector it selects none.
     package func taint(driver: String, pool: String, device: String) -> ResourceV1.DeviceTaint? {
         guard let selector = self.spec.deviceSelector else { return nil }
         let wanted = (selector.driver ?? driver, selector.pool ?? pool, selector.device ?? device)
-        return wanted == (driver, pool, device) ? self.deviceTaint : nil
+        return wanted == (driver, pool, device) ? self.spec.taint : nil
     }
 }

@@ -1,4 +1,4 @@
-extension StorageMigrationV1beta1.StorageVersionMigration {
+extension StorageMigrationV1.StorageVersionMigration {
     /// The types of a migration's conditions.
     package enum Stage: String, Sendable {
         case running = "Running"

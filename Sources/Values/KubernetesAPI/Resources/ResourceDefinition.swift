@@ -42,7 +42,7 @@ package struct ResourceDefinition: Hashable, Sendable {
     package var customFields: AnyCustomFields?
     /// The feature gate without which it is not served.
     package var feature: Feature?
-    /// True if it is served only where its version is among `FeatureGates.apiVersions`.
+    /// True if it is served only where its version is among `FeatureGates.apiVersions`, or its gate is set.
     package var isOptional = false
     /// True if the resource's CRD is being deleted, so that no new objects may be created.
     package var isTerminating = false

@@ -7,19 +7,22 @@ package struct ResourceRegistry: Sendable {
     private let byResource: [GroupVersionResource: Int]
     private let byKind: [GroupVersionKind: Int]
 
-    /// The resources that Kubernetes 1.36 serves by default.
+    /// The resources that Kubernetes 1.37 serves by default.
     package static let builtIn = Self.builtIn(with: FeatureGates())
 
-    /// The resources that Kubernetes 1.36 serves with every feature gate and optional version on.
+    /// The resources that Kubernetes 1.37 serves with every feature gate and optional version on.
     package static let withAllFeatures = Self(
         resources: ResourceTable.builtIn.resources,
         groups: ResourceTable.builtIn.groups
     )
 
-    /// The resources that Kubernetes 1.36 serves with these feature gates.
+    /// The resources that Kubernetes 1.37 serves with these feature gates.
     package static func builtIn(with gates: FeatureGates) -> ResourceRegistry {
-        let asked = ResourceTable.builtIn.resources.filter {
-            !$0.isOptional || gates.apiVersions.contains($0.apiVersion)
+        let asked = ResourceTable.builtIn.resources.filter { resource in
+            guard resource.isOptional else { return true }
+            // Before a kind was stable, its gate brought the beta version. A cluster that has the gate set keeps that
+            // version, since its manifests and its nodes that are not upgraded yet still use it.
+            return gates.apiVersions.contains(resource.apiVersion) || resource.feature.map(gates.isAskedFor) == true
         }
         let resources = asked.filter { $0.feature.map(gates.has) ?? true }
         let served = Set(resources.map(\.apiVersion))

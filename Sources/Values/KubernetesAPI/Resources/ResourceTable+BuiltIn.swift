@@ -1,5 +1,5 @@
 extension ResourceTable {
-    /// The served resources of Kubernetes 1.36, and metrics-server's, in the order of discovery.
+    /// The served resources of Kubernetes 1.37, and metrics-server's, in the order of discovery.
     static let builtIn: (groups: [APIGroupDefinition], resources: [ResourceDefinition]) = {
         let table = ResourceTable()
         table.addCore()
@@ -84,10 +84,10 @@ extension ResourceTable {
         typealias Admission = AdmissionRegistrationV1
         self.group("admissionregistration.k8s.io", version: "v1", priority: 16700)
         self.clusterScoped("mutatingadmissionpolicies", Admission.MutatingAdmissionPolicy.schema)
-            .categories("api-extensions").stored(hash: "LYmCf+UMVdg=").requiresResourceVersion()
+            .categories("api-extensions").stored(hash: "mHCkTKpUTrE=").requiresResourceVersion()
             .generation(bumpedBy: "spec")
         self.clusterScoped("mutatingadmissionpolicybindings", Admission.MutatingAdmissionPolicyBinding.schema)
-            .categories("api-extensions").stored(hash: "90V5FRZZ3Zg=").requiresResourceVersion()
+            .categories("api-extensions").stored(hash: "ZKgZT1uTmZ0=").requiresResourceVersion()
             .generation(bumpedBy: "spec")
         self.clusterScoped("mutatingwebhookconfigurations", Admission.MutatingWebhookConfiguration.schema)
             .categories("api-extensions").stored(hash: "Sqi0GUgDaX0=").requiresResourceVersion()
@@ -154,10 +154,11 @@ extension ResourceTable {
         self.namespaced("horizontalpodautoscalers", AutoscalingV1.HorizontalPodAutoscaler.schema)
             .shortNames("hpa").categories("all")
             .stored(hash: "qwQve8ut294=", as: AutoscalingV2.HorizontalPodAutoscaler.schema)
-            .status(resetting: "spec")
+            .generation(bumpedBy: "spec").status(resetting: "spec")
         self.group("autoscaling", version: "v2", priority: 17500, versionPriority: 30)
         self.namespaced("horizontalpodautoscalers", AutoscalingV2.HorizontalPodAutoscaler.schema)
-            .shortNames("hpa").categories("all").stored(hash: "qwQve8ut294=").status(resetting: "spec")
+            .shortNames("hpa").categories("all").stored(hash: "qwQve8ut294=")
+            .generation(bumpedBy: "spec").status(resetting: "spec")
     }
 
     private func addBatch() {
@@ -174,9 +175,18 @@ extension ResourceTable {
         self.clusterScoped("certificatesigningrequests", CertificatesV1.CertificateSigningRequest.schema)
             .shortNames("csr").stored(hash: "95fRKMXA+00=").resets("spec")
             .subresource("approval", resetting: ["spec", "status.certificate"]).status(resetting: "spec")
+        self.addTrustBundles(CertificatesV1.ClusterTrustBundle.schema)
+        self.namespaced("podcertificaterequests", CertificatesV1.PodCertificateRequest.schema)
+            .behind(.podCertificateRequest).stored(hash: "wYA9yXQH8fg=").requiresResourceVersion()
+            .status(resetting: "metadata", "spec")
         self.group("certificates.k8s.io", version: "v1beta1", priority: 17300, versionPriority: 9, isPreferred: false)
-        self.clusterScoped("clustertrustbundles", CertificatesV1beta1.ClusterTrustBundle.schema)
-            .behind(.clusterTrustBundle).stored(hash: "v5yhuVertL4=").requiresResourceVersion()
+        self.addTrustBundles(CertificatesV1beta1.ClusterTrustBundle.schema)
+    }
+
+    private func addTrustBundles(_ served: MessageSchema) {
+        let stored = CertificatesV1.ClusterTrustBundle.schema
+        self.clusterScoped("clustertrustbundles", served).behind(.clusterTrustBundle).optional(served != stored)
+            .stored(hash: "v5yhuVertL4=", as: stored).requiresResourceVersion()
     }
 
     private func addCoordination() {
@@ -206,7 +216,10 @@ extension ResourceTable {
     }
 
     private func addMetrics() {
-        self.group("metrics.k8s.io", version: "v1beta1", priority: 100, versionPriority: 100)
+        self.group("metrics.k8s.io", version: "v1", priority: 100, versionPriority: 100)
+        self.clusterScoped("nodes", MetricsV1.NodeMetrics.schema).withoutSingularName().verbs(.get, .list)
+        self.namespaced("pods", MetricsV1.PodMetrics.schema).withoutSingularName().verbs(.get, .list)
+        self.group("metrics.k8s.io", version: "v1beta1", priority: 100, versionPriority: 100, isPreferred: false)
         self.clusterScoped("nodes", MetricsV1beta1.NodeMetrics.schema).withoutSingularName().verbs(.get, .list)
         self.namespaced("pods", MetricsV1beta1.PodMetrics.schema).withoutSingularName().verbs(.get, .list)
     }
@@ -255,12 +268,18 @@ extension ResourceTable {
                 return ResourceRegistry.schema(of: kind) ?? stored
             }
             let classes = ResourceV1.DeviceClass.schema
+            let rules = ResourceV1.DeviceTaintRule.schema
             let slices = ResourceV1.ResourceSlice.schema
             let claims = ResourceV1.ResourceClaim.schema
             let templates = ResourceV1.ResourceClaimTemplate.schema
             self.group(group, version: version, priority: 16200, versionPriority: priority, isPreferred: isStable)
             self.clusterScoped("deviceclasses", served(classes)).optional(!isStable)
                 .stored(hash: "Yk2PTc1Ybxk=", as: classes).generation(bumpedBy: "spec")
+            if version != "v1beta1" {
+                self.clusterScoped("devicetaintrules", served(rules)).behind(.draDeviceTaintRules).optional(!isStable)
+                    .stored(hash: "i+85+TcIKpA=", as: rules).generation(bumpedBy: "spec")
+                    .status(resetting: "metadata", "spec")
+            }
             self.namespaced("resourceclaims", served(claims)).optional(!isStable)
                 .stored(hash: "wgAZaHcZxUg=", as: claims).status(resetting: "metadata", "spec")
             self.namespaced("resourceclaimtemplates", served(templates)).optional(!isStable)
@@ -268,8 +287,6 @@ extension ResourceTable {
             self.clusterScoped("resourceslices", served(slices)).optional(!isStable)
                 .stored(hash: "KsC072WgaEY=", as: slices).generation(bumpedBy: "spec")
         }
-        self.clusterScoped("devicetaintrules", ResourceV1beta2.DeviceTaintRule.schema).behind(.draDeviceTaintRules)
-            .stored(hash: "i+85+TcIKpA=").generation(bumpedBy: "spec").status(resetting: "metadata", "spec")
     }
 
     private func addScheduling() {
@@ -283,6 +300,7 @@ extension ResourceTable {
         self.clusterScoped("csidrivers", StorageV1.CSIDriver.schema)
             .stored(hash: "hL6j/rwBV5w=").requiresResourceVersion().generation(initial: nil, bumpedBy: "spec")
         self.clusterScoped("csinodes", StorageV1.CSINode.schema).stored(hash: "Pe62DkZtjuo=").requiresResourceVersion()
+            .status(resetting: "metadata", "spec")
         self.namespaced("csistoragecapacities", StorageV1.CSIStorageCapacity.schema)
             .stored(hash: "xeVl+2Ly1kE=").requiresResourceVersion()
         self.clusterScoped("storageclasses", StorageV1.StorageClass.schema).shortNames("sc")
@@ -294,9 +312,14 @@ extension ResourceTable {
     }
 
     private func addStorageMigration() {
-        self.group("storagemigration.k8s.io", version: "v1beta1", priority: 15800, versionPriority: 9)
-        self.clusterScoped("storageversionmigrations", StorageMigrationV1beta1.StorageVersionMigration.schema)
-            .behind(.storageVersionMigrator).stored(hash: "pCjmmKOkLy4=").requiresResourceVersion()
-            .status(resetting: "metadata", "spec")
+        let group = "storagemigration.k8s.io"
+        let stored = StorageMigrationV1.StorageVersionMigration.schema
+        self.group(group, version: "v1", priority: 15800)
+        self.group(group, version: "v1beta1", priority: 15800, versionPriority: 9, isPreferred: false)
+        for served in [stored, StorageMigrationV1beta1.StorageVersionMigration.schema] {
+            self.clusterScoped("storageversionmigrations", served).behind(.storageVersionMigrator)
+                .optional(served != stored).stored(hash: "pCjmmKOkLy4=", as: stored).requiresResourceVersion()
+                .status(resetting: "metadata", "spec")
+        }
     }
 }

@@ -123,7 +123,7 @@ extension ResourceTable {
             return self
         }
 
-        /// Serves the resource only if `--runtime-config` asks for its version.
+        /// Serves the resource only if `--runtime-config` asks for its version, or `--feature-gates` for its gate.
         @discardableResult @inline(never)
         func optional(_ isOptional: Bool) -> Entry {
             self.definition.isOptional = isOptional

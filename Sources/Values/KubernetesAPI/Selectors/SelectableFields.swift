@@ -37,10 +37,12 @@ enum SelectableFields {
         CoreV1.Service.schema: ["spec.clusterIP", "spec.type"],
         BatchV1.Job.schema: [Field("status.successful", path: "status.succeeded")],
         CertificatesV1.CertificateSigningRequest.schema: ["spec.signerName"],
+        CertificatesV1.ClusterTrustBundle.schema: ["spec.signerName"],
         CertificatesV1beta1.ClusterTrustBundle.schema: ["spec.signerName"],
-        ResourceV1.ResourceSlice.schema: ["spec.driver", "spec.nodeName"],
-        ResourceV1beta1.ResourceSlice.schema: ["spec.driver", "spec.nodeName"],
-        ResourceV1beta2.ResourceSlice.schema: ["spec.driver", "spec.nodeName"],
+        CertificatesV1.PodCertificateRequest.schema: ["spec.nodeName", "spec.podName", "spec.signerName"],
+        ResourceV1.ResourceSlice.schema: ["spec.driver", "spec.nodeName", "spec.pool.name"],
+        ResourceV1beta1.ResourceSlice.schema: ["spec.driver", "spec.nodeName", "spec.pool.name"],
+        ResourceV1beta2.ResourceSlice.schema: ["spec.driver", "spec.nodeName", "spec.pool.name"],
     ]
 
     /// The path in an object of a field selector's field.

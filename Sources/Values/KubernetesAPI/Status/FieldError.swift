@@ -36,6 +36,8 @@ package struct FieldError: Error, Hashable, Sendable {
     package var value: BadValue?
     /// The detail that explains what is valid; may be empty.
     package var detail: String
+    /// True for an error of Kubernetes' declarative validation (KEP-5073), which a response lists after all others.
+    package var isDeclarative = false
 
     /// Creates an error of any type. The static functions are shorter for the usual types.
     package init(_ code: Code, _ field: FieldPath, _ value: BadValue?, _ detail: String) {
