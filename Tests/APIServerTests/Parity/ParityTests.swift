@@ -5,7 +5,7 @@ import KubernetesAPI
 import Testing
 import Transport
 
-/// Holds our answers against those that kube-apiserver 1.36 gave to the same requests (`Transcripts/README.md`).
+/// Holds our answers against those that kube-apiserver 1.37 gave to the same requests (`Transcripts/README.md`).
 struct ParityTests {
     @Test(arguments: try ParityRecording.names())
     func answersAreTheOriginals(name: String) async throws {
@@ -18,7 +18,8 @@ struct ParityTests {
             $0.serviceAccountKey = key
             if name == "families" { $0.serviceCIDRs = ["fd00:96::/108", "10.96.0.0/12"] }
             guard name == "gated" else { return }
-            $0.features = FeatureGates([.clusterTrustBundle, .clusterTrustBundleProjection, .storageVersionMigrator])
+            // A gate that is set explicitly also serves the beta version of its kind.
+            $0.features = FeatureGates([.clusterTrustBundle, .draDeviceTaintRules, .storageVersionMigrator])
         } _: { [transcript] server in
             var client = try ParityClient(client: server.admin)
             for exchange in transcript.exchanges {

@@ -31,9 +31,9 @@ struct DeviceAPITests {
             Defaults.apply(to: &object)
             let stored = try Message(beta.schema, protobuf: Base64.decode(answer["protobuf"]?.string ?? "").bytes ?? [])
             #expect(object.jsonValue["spec"] == stored.jsonValue["spec"])
-            let converted = DeviceConversion.convert(stored, to: stable.schema)
+            let converted = FieldConversion.convert(stored, to: stable.schema)
             #expect(Validation.create(converted, stable).isEmpty)
-            #expect(DeviceConversion.convert(converted, to: beta.schema) == stored)
+            #expect(FieldConversion.convert(converted, to: beta.schema) == stored)
         }
     }
 

@@ -10,13 +10,13 @@ struct DisabledFeatureTests {
 
     private static func dropped(_ pod: CoreV1.Pod, from old: CoreV1.Pod? = nil) -> CoreV1.Pod {
         var object = pod.underlying
-        let gates = FeatureGates(without: [.envFiles, .hostnameOverride, .podLevelResources])
+        let gates = FeatureGates(without: [.envFiles, .podLevelResources])
         DisabledFeatures.drop(from: &object, unlessIn: old?.underlying, gates)
         return CoreV1.Pod(underlying: object)
     }
 
     @Test(arguments: [
-        (#"{"hostnameOverride":"a","hostUsers":false}"#, #"{"hostUsers":false}"#),
+        (#"{"volumes":[{"emptyDir":{"mode":448}}]}"#, #"{"volumes":[{"emptyDir":{}}]}"#),
         (#"{"resources":{"limits":{"cpu":"1"}},"containers":[{"name":"c"}]}"#, #"{"containers":[{"name":"c"}]}"#),
         (#"{"schedulingGroup":{"podGroupName":"g"},"hostPID":true}"#, #"{"hostPID":true}"#),
         (

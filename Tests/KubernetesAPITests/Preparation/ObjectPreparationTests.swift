@@ -26,6 +26,27 @@ struct ObjectPreparationTests {
         #expect(Validation.create(job.underlying, resource).isEmpty)
     }
 
+    @Test(arguments: [false, true]) func aLaterDefaultComesOnlyWithAChangeOfTheSpec(isScaled: Bool) throws {
+        var old = try object(AppsV1.StatefulSet.self, #"{"spec":{"replicas":2}}"#)
+        Defaults.apply(to: &old)
+        old.spec.updateStrategy.rollingUpdate?.maxUnavailable = nil
+        var set = old
+        if isScaled { set.spec.replicas = 3 }
+        Defaults.apply(to: &set)
+        ObjectPreparation.update(&set.underlying, from: old.underlying, subresource: "")
+        #expect((set == old) == !isScaled)
+        #expect(set.spec.updateStrategy.rollingUpdate?.maxUnavailable?.intVal == (isScaled ? 1 : nil))
+    }
+
+    @Test(arguments: ["", "node"]) func onlyABoundPodKeepsItsClaimForExtendedResources(node: String) throws {
+        var old = try object(CoreV1.Pod.self, #"{"status":{"extendedResourceClaimStatus":{"resourceClaimName":"c"}}}"#)
+        old.spec.nodeName = node
+        var pod = old
+        pod.status.extendedResourceClaimStatus = nil
+        ObjectPreparation.update(&pod.underlying, from: old.underlying, subresource: "status")
+        #expect(pod.status.extendedResourceClaimStatus?.resourceClaimName == (node.isEmpty ? nil : "c"))
+    }
+
     @Test func jobsWithAManualSelectorKeepIt() throws {
         var job = try object(BatchV1.Job.self, #"{"metadata":{"uid":"u"},"spec":{"manualSelector":true}}"#)
         ObjectPreparation.create(&job.underlying)

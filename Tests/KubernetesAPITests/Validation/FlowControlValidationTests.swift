@@ -83,13 +83,13 @@ struct FlowControlValidationTests {
                 "spec.limited: Forbidden: must be nil if the type is not Limited",
             ]
         ),
-        (#""type":"Limited""#, ["spec.limited: Required value: must not be empty when type is Limited"]),
+        (#""type":"Limited""#, ["spec.limited: Required value"]),
         (
             #""type":"Limited","limited":{"nominalConcurrencyShares":-1,"lendablePercent":101,"limitResponse":{}}"#,
             [
                 "spec.limited.nominalConcurrencyShares: Invalid value: -1: must be a non-negative integer",
-                #"spec.limited.limitResponse.type: Unsupported value: "": supported values: "Queue", "Reject""#,
                 "spec.limited.lendablePercent: Invalid value: 101: must be between 0 and 100, inclusive",
+                "spec.limited.limitResponse.type: Required value",
             ]
         ),
         (

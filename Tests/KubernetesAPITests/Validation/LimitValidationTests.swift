@@ -89,7 +89,7 @@ struct LimitValidationTests {
         (
             #""ingress":[{"ports":[{"port":80,"endPort":79},{"port":"web","endPort":80},{"endPort":5}]}]"#,
             [
-                "spec.ingress[0].ports[0].endPort: Invalid value: 80: must be greater than or equal to `port`",
+                "spec.ingress[0].ports[0].endPort: Invalid value: 79: must be greater than or equal to `port`",
                 "spec.ingress[0].ports[1].endPort: Invalid value: 80: may not be specified when `port` is non-numeric",
                 "spec.ingress[0].ports[2].endPort: Invalid value: 5: may not be specified when `port` is not specified",
             ]
@@ -113,10 +113,10 @@ struct LimitValidationTests {
             #"{\#(Self.global),"provisioner":"q","reclaimPolicy":"Retain","volumeBindingMode":"WaitForFirstConsumer"}"#
         #expect(
             try updateErrors(StorageV1.StorageClass.self, new, from: old) == [
+                "provisioner: Invalid value: null: field is immutable",
                 "parameters: Invalid value: null: field is immutable",
-                #"provisioner: Invalid value: "q": field is immutable"#,
-                #"reclaimPolicy: Invalid value: "Retain": field is immutable"#,
-                #"volumeBindingMode: Invalid value: "WaitForFirstConsumer": field is immutable"#,
+                "reclaimPolicy: Invalid value: null: field is immutable",
+                "volumeBindingMode: Invalid value: null: field is immutable",
             ]
         )
         let spec = #""capacity":{"storage":"1Gi"},"accessModes":["ReadWriteOnce"]"#

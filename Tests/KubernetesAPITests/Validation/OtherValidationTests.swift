@@ -108,8 +108,8 @@ struct OtherValidationTests {
         let role = #"{\#(Self.metadata),"rules":[{"resources":["pods"]}]}"#
         #expect(
             try creationErrors(RBACV1.Role.self, role) == [
-                "rules[0].verbs: Required value: verbs must contain at least one value",
                 "rules[0].apiGroups: Required value: resource rules must supply at least one api group",
+                "rules[0].verbs: Required value",
             ]
         )
         let binding = #"{\#(Self.metadata),"roleRef":{"kind":"Role","name":"r"},"subjects":[{"kind":"X","name":"u"}]}"#
@@ -123,7 +123,7 @@ struct OtherValidationTests {
         #expect(
             try updateErrors(RBACV1.RoleBinding.self, moved, from: good) == [
                 #"roleRef: Invalid value: {"APIGroup":"rbac.authorization.k8s.io","Kind":"Role","Name":"s"}: "#
-                    + "cannot change roleRef"
+                    + "field is immutable"
             ]
         )
     }

@@ -39,7 +39,7 @@ struct PodFieldValidationTests {
         (
             #""hostPID":true,"shareProcessNamespace":true"#,
             [
-                "spec.securityContext.shareProcessNamespace: Invalid value: true: ShareProcessNamespace and HostPID "
+                "spec.shareProcessNamespace: Invalid value: true: ShareProcessNamespace and HostPID "
                     + "cannot both be enabled"
             ]
         ),
@@ -122,8 +122,8 @@ struct PodFieldValidationTests {
             #""os":{"name":"windows"},"hostIPC":true,"securityContext":{"runAsUser":1},"initContainers":"#
                 + #"[{"name":"i","image":"i","securityContext":{"privileged":false}}]"#,
             [
-                "spec.hostIPC: Forbidden: cannot be set for a windows pod",
                 "spec.securityContext.runAsUser: Forbidden: cannot be set for a windows pod",
+                "spec.hostIPC: Forbidden: cannot be set for a windows pod",
                 "spec.initContainers[0].securityContext.privileged: Forbidden: cannot be set for a windows pod",
             ]
         ),

@@ -81,8 +81,7 @@ struct WorkloadValidationTests {
         #expect(try updateErrors(AppsV1.StatefulSet.self, scaled, from: old) == [])
         let renamed = Self.deployment(#""serviceName":"b","selector":{"matchLabels":{"app":"w"}}"#)
         let errors = try updateErrors(AppsV1.StatefulSet.self, renamed, from: old)
-        #expect(errors.count == 1)
-        #expect(errors[0].hasPrefix("spec: Forbidden: updates to statefulset spec for fields other than 'replicas'"))
+        #expect(errors == [#"spec.serviceName: Invalid value: "b": field is immutable"#])
     }
 
     @Test func jobsEnd() throws {

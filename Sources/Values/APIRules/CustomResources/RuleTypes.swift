@@ -49,11 +49,18 @@ enum RuleTypes {
             schema.properties["apiVersion"], schema.properties["kind"], metadata?["name"], metadata?["generateName"],
         ]
         if texts.allSatisfy({ $0?.type == "string" }) { return [:] }
-        return ["apiVersion": Self.text, "kind": Self.text, "metadata": Self.metadata]
+        func bounded(_ field: String, to length: Int64) -> JSONValue {
+            ["type": "string", "maxLength": .integer(min(metadata?[field]?.rules.maxLength ?? length, length))]
+        }
+        // A generated name is at least one character longer than its prefix.
+        let names: JSONValue = [
+            "name": bounded("name", to: Self.nameLengthMax),
+            "generateName": bounded("generateName", to: Self.nameLengthMax - 1),
+        ]
+        let visible = StructuralSchema(["type": "object", "properties": names])
+        return ["apiVersion": Self.text, "kind": Self.text, "metadata": visible]
     }
 
     private static let text = StructuralSchema(["type": "string"])
-    private static let metadata = StructuralSchema([
-        "type": "object", "properties": ["name": ["type": "string"], "generateName": ["type": "string"]],
-    ])
+    private static let nameLengthMax: Int64 = 253
 }

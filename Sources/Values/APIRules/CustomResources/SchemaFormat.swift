@@ -58,10 +58,7 @@ enum SchemaFormat {
             case "number": format == "float" || format == "double"
             default: false
             }
-        var inner = ["items", "not", "additionalProperties"].compactMap { schema[$0] }
-        inner += ["allOf", "anyOf", "oneOf"].flatMap { schema[$0]?.array ?? [] }
-        inner += schema["properties"]?.object?.members.map(\.value) ?? []
-        return (isKnown || format.isEmpty ? [] : [format]) + inner.flatMap(Self.unrecognized)
+        return (isKnown || format.isEmpty ? [] : [format]) + schema.innerSchemas.flatMap(Self.unrecognized)
     }
 
     /// Removes hyphens from a format's name, so that `date-time` and `datetime` are the same.
@@ -134,5 +131,14 @@ enum SchemaFormat {
             sum += value * (place % 2 == 0 ? 1 : 3)
         }
         return sum % 10 == 0
+    }
+}
+
+extension JSONValue {
+    /// The schemas directly inside this OpenAPI schema.
+    var innerSchemas: [JSONValue] {
+        var inner = ["items", "not", "additionalProperties"].compactMap { self[$0] }
+        inner += ["allOf", "anyOf", "oneOf"].flatMap { self[$0]?.array ?? [] }
+        return inner + (self["properties"]?.object?.members.map(\.value) ?? [])
     }
 }

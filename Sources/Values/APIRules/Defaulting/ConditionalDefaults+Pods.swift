@@ -5,7 +5,6 @@ extension ConditionalDefaults {
     static func addPods(_ table: inout RuleTable) {
         table.add(CoreV1.Pod.self) { pod in
             Self.requestsFromLimits(&pod.spec)
-            Self.podLevelResources(&pod.spec)
             pod.spec.enableServiceLinks = pod.spec.enableServiceLinks ?? true
             if pod.spec.hostNetwork { Self.hostPorts(&pod.spec) }
             if pod.spec.terminationGracePeriodSeconds ?? 0 < 0 { pod.spec.terminationGracePeriodSeconds = 1 }
@@ -69,27 +68,6 @@ extension ConditionalDefaults {
         }
         fill(&spec.containers)
         fill(&spec.initContainers)
-    }
-
-    /// Completes `spec.resources`. Huge pages are limited to what the containers may use. A pod with limits requests
-    /// what its containers request, or else its limit.
-    private static func podLevelResources(_ spec: inout CoreV1.PodSpec) {
-        guard var resources = spec.resources else { return }
-        var requests = resources.requests
-        var limits = resources.limits
-        guard !requests.isEmpty || !limits.isEmpty else { return }
-        for (name, limit) in PodResources.containerLimits(of: spec)
-        where name.hasPrefix("hugepages-") && requests[name] == nil && limits[name] == nil {
-            limits[name] = Resource.Quantity(limit)
-        }
-        guard !limits.isEmpty else { return }
-        let summed = PodResources.containerRequests(of: spec)
-        for name in ["cpu", "memory"] where requests[name] == nil {
-            requests[name] = summed[name].map { Resource.Quantity($0) }
-        }
-        resources.requests = requests.merging(limits.filter { PodResources.isPodLevel($0.key) }) { own, _ in own }
-        resources.limits = limits
-        spec.resources = resources
     }
 
     private static func hostPorts(_ spec: inout CoreV1.PodSpec) {

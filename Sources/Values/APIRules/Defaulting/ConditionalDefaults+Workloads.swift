@@ -30,6 +30,7 @@ extension ConditionalDefaults {
             }
             guard strategy.type == .rollingUpdate, var rolling = strategy.rollingUpdate else { return }
             rolling.partition = rolling.partition ?? 0
+            rolling.maxUnavailable = rolling.maxUnavailable ?? IntStr.IntOrString(1)
             strategy.rollingUpdate = rolling
         }
         table.add(CoreV1.ReplicationController.self) { controller in

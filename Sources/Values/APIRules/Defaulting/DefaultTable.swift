@@ -90,6 +90,7 @@ struct DefaultTable {
         }
         self.add(CoreV1.SecretVolumeSource.self) { $0.defaultMode = 0o644 }
         self.add(CoreV1.ServiceAccountTokenProjection.self) { $0.expirationSeconds = 3600 }
+        self.add(CertificatesV1.PodCertificateRequestSpec.self) { $0.maxExpirationSeconds = 86_400 }
     }
 
     private mutating func addStorage() {
@@ -104,6 +105,7 @@ struct DefaultTable {
             $0.attachRequired = true
             $0.fsGroupPolicy = .readWriteOnceWithFSType
             $0.podInfoOnMount = false
+            $0.preventPodSchedulingIfMissing = false
             $0.requiresRepublish = false
             $0.seLinuxMount = false
             $0.storageCapacity = false

@@ -12,11 +12,12 @@ package enum ObjectPreparation {
         case BatchV1.Job.schema: Self.edit(BatchV1.Job.self, object: &object, JobSelector.generate)
         // The namespace's name label is set by defaulting, which ran before a name was generated.
         case CoreV1.Namespace.schema: Defaults.apply(to: &object)
+        case CoreV1.Pod.schema: Self.edit(CoreV1.Pod.self, object: &object) { PodLevelDefaults.apply(to: &$0.spec) }
         case AppsV1.DaemonSet.schema:
             Self.edit(AppsV1.DaemonSet.self, object: &object) {
                 TemplateGeneration.set(max(1, TemplateGeneration.of($0.metadata)), on: &$0.metadata)
             }
-        default: Self.normalize(&object, gates)
+        default: Self.normalize(&object)
         }
     }
 
@@ -30,14 +31,8 @@ package enum ObjectPreparation {
     }
 
     /// The steps that creates and updates share.
-    private static func normalize(_ object: inout Message, _ gates: FeatureGates) {
+    private static func normalize(_ object: inout Message) {
         switch object.schema {
-        case AppsV1.StatefulSet.schema where gates.has(.maxUnavailableStatefulSet):
-            Self.edit(AppsV1.StatefulSet.self, object: &object) { set in
-                guard var rolling = set.spec.updateStrategy.rollingUpdate else { return }
-                rolling.maxUnavailable = rolling.maxUnavailable ?? IntStr.IntOrString(1)
-                set.spec.updateStrategy.rollingUpdate = rolling
-            }
         case CoreV1.PersistentVolumeClaim.schema:
             Self.edit(CoreV1.PersistentVolumeClaim.self, object: &object) { VolumeDataSource.align(&$0.spec) }
         case APIExtensionsV1.CustomResourceDefinition.schema:
@@ -64,6 +59,10 @@ package enum ObjectPreparation {
     ) {
         PodSubresources.confine(&object, to: subresource, of: old)
         if subresource == "status" { PodSubresources.completeStatus(of: &object, from: old) }
+        if subresource.isEmpty || subresource == "resize" {
+            PodSubresources.completeResources(of: &object, from: old, isResize: !subresource.isEmpty)
+        }
+        if subresource.isEmpty { Self.withholdLaterDefaults(from: &object, old: old) }
         DisabledFeatures.drop(from: &object, unlessIn: old, gates)
         if object.schema == ResourceV1.ResourceClaim.schema {
             Self.edit(ResourceV1.ResourceClaim.self, object: &object) {
@@ -84,8 +83,19 @@ package enum ObjectPreparation {
                 let isChanged = set.spec.template != oldSet.spec.template
                 TemplateGeneration.set(isChanged ? generation &+ 1 : generation, on: &set.metadata)
             }
-        default: Self.normalize(&object, gates)
+        default: Self.normalize(&object)
         }
+    }
+
+    /// Keeps a stored spec from which an update differs only by defaults that came after it was stored. They would
+    /// count as a change, and so begin a new generation.
+    private static func withholdLaterDefaults(from object: inout Message, old: Message) {
+        guard [AppsV1.StatefulSet.schema, StorageV1.CSIDriver.schema].contains(object.schema),
+            let spec = MessagePath(object.schema, "spec")
+        else { return }
+        var defaulted = old
+        Defaults.apply(to: &defaulted)
+        if spec.value(in: object) == spec.value(in: defaulted) { spec.set(spec.value(in: old), in: &object) }
     }
 
     private static func edit<T: TypedMessage>(_ type: T.Type, object: inout Message, _ body: (inout T) -> Void) {

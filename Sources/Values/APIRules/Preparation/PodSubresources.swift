@@ -23,13 +23,29 @@ package enum PodSubresources {
         object = pod.underlying
     }
 
-    /// Keeps the QoS class and the observed generations where a status update omits them, as older clients do.
+    /// Keeps `spec.resources` where an update omits them, as older clients do, and defaults them after a resize.
+    static func completeResources(of object: inout Message, from old: Message, isResize: Bool) {
+        guard object.schema == CoreV1.Pod.schema else { return }
+        var pod = CoreV1.Pod(underlying: object)
+        guard let resources = pod.spec.resources ?? CoreV1.Pod(underlying: old).spec.resources else { return }
+        pod.spec.resources = resources
+        if isResize { PodLevelDefaults.apply(to: &pod.spec) }
+        object = pod.underlying
+    }
+
+    /// Keeps the QoS class, the names of claims and the observed generations where a status update omits them, as older
+    /// clients do.
     static func completeStatus(of object: inout Message, from old: Message) {
         guard object.schema == CoreV1.Pod.schema else { return }
         var pod = CoreV1.Pod(underlying: object)
         let before = CoreV1.Pod(underlying: old).status
         if pod.status.qosClass.isEmpty { pod.status.qosClass = before.qosClass }
         if pod.status.observedGeneration == 0 { pod.status.observedGeneration = before.observedGeneration }
+        if pod.status.resourceClaimStatuses.isEmpty { pod.status.resourceClaimStatuses = before.resourceClaimStatuses }
+        // Until the pod is bound, the scheduler must be able to withdraw the claim of an attempt that failed.
+        if pod.status.extendedResourceClaimStatus == nil, !pod.spec.nodeName.isEmpty {
+            pod.status.extendedResourceClaimStatus = before.extendedResourceClaimStatus
+        }
         var conditions = pod.status.conditions
         if conditions.contains(where: { $0.observedGeneration == 0 }) {
             let known = Dictionary(before.conditions.map { ($0.type, $0.observedGeneration) }) { first, _ in first }

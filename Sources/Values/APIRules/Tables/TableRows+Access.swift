@@ -23,10 +23,23 @@ extension TableRows {
                 .string(CellText.orNone(duration)), .string(request.conditionText),
             ]
         }
-        rows.add(CertificatesV1beta1.ClusterTrustBundle.self, columns: [.objectName(), "SignerName"]) {
+        rows.add(CertificatesV1.ClusterTrustBundle.self, columns: [.objectName(), "SignerName"]) {
             bundle,
             name,
             _ in [name, .string(CellText.orNone(bundle.spec.signerName))]
+        }
+        rows.share(CertificatesV1.ClusterTrustBundle.schema, with: CertificatesV1beta1.ClusterTrustBundle.schema)
+        let certificateColumns: [TableColumn] = [
+            .objectName(), "PodName", "ServiceAccountName", "NodeName", "SignerName", "State",
+            "UnverifiedUserAnnotations",
+        ]
+        rows.add(CertificatesV1.PodCertificateRequest.self, columns: certificateColumns) { request, name, _ in
+            let spec = request.spec
+            return [
+                name, .string(spec.podName), .string(spec.serviceAccountName), .string(spec.nodeName),
+                .string(spec.signerName), .string(request.answer?.rawValue ?? "Pending"),
+                .string(CellText.labels(spec.unverifiedUserAnnotations)),
+            ]
         }
         rows.addNameAndCreation(RBACV1.ClusterRole.self)
         rows.addNameAndCreation(RBACV1.Role.self)

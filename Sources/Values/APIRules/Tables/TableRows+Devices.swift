@@ -4,50 +4,35 @@ internal import Wire
 
 extension TableRows {
     static func addDevices(_ rows: inout Registration) {
-        Self.addClaims(ResourceV1.ResourceClaim.self, ResourceV1.ResourceClaimTemplate.self, to: &rows)
-        Self.addSlices(ResourceV1.ResourceSlice.self, ResourceV1.DeviceClass.self, to: &rows)
-        Self.addClaims(ResourceV1beta2.ResourceClaim.self, ResourceV1beta2.ResourceClaimTemplate.self, to: &rows)
-        Self.addSlices(ResourceV1beta2.ResourceSlice.self, ResourceV1beta2.DeviceClass.self, to: &rows)
-        Self.addClaims(ResourceV1beta1.ResourceClaim.self, ResourceV1beta1.ResourceClaimTemplate.self, to: &rows)
-        Self.addSlices(ResourceV1beta1.ResourceSlice.self, ResourceV1beta1.DeviceClass.self, to: &rows)
-        rows.add(
-            ResourceV1beta2.DeviceTaintRule.self,
-            columns: [.objectName(), "Key", "Value", "Effect", "TimeAdded", "Age"]
-        ) { rule, name, age in
-            let taint = rule.spec.taint
-            let added = taint.timeAdded.map { JSONValue.age(of: $0) } ?? ""
-            return [
-                name, .string(taint.key), .string(taint.value), .string(taint.effect.rawValue), added, age,
-            ]
-        }
-    }
-
-    private static func addClaims<Claim: TypedMessage, Template: TypedMessage>(
-        _ claims: Claim.Type,
-        _ templates: Template.Type,
-        to rows: inout Registration
-    ) {
-        rows.add(templates, columns: [.objectName(), "Age"]) { _, name, age in [name, age] }
-        rows.add(claims, columns: [.objectName(), "State", "Age"]) { served, name, age in
-            let converted = DeviceConversion.convert(served.underlying, to: ResourceV1.ResourceClaim.schema)
-            let claim = ResourceV1.ResourceClaim(underlying: converted)
+        rows.add(ResourceV1.DeviceClass.self, columns: [.objectName(), "Age"]) { _, name, age in [name, age] }
+        rows.add(ResourceV1.ResourceClaimTemplate.self, columns: [.objectName(), "Age"]) { _, name, age in [name, age] }
+        rows.add(ResourceV1.ResourceClaim.self, columns: [.objectName(), "State", "Age"]) { claim, name, age in
             var states = claim.metadata.deletionTimestamp == nil ? [] : ["deleted"]
             if claim.status.allocation != nil { states.append("allocated") }
             if !claim.status.reservedFor.isEmpty { states.append("reserved") }
             return [name, .string(states.joined(separator: ",").orDefault("pending")), age]
         }
+        let sliceColumns: [TableColumn] = [.objectName(), "Node", "Driver", "Pool", "Age"]
+        rows.add(ResourceV1.ResourceSlice.self, columns: sliceColumns) { slice, name, age in
+            [name, .string(slice.spec.nodeName ?? ""), .string(slice.spec.driver), .string(slice.spec.pool.name), age]
+        }
+        let ruleColumns: [TableColumn] = [.objectName(), "Key", "Value", "Effect", "TimeAdded", "Age"]
+        rows.add(ResourceV1.DeviceTaintRule.self, columns: ruleColumns) { rule, name, age in
+            let taint = rule.spec.taint
+            let added = taint.timeAdded.map { JSONValue.age(of: $0) } ?? ""
+            return [name, .string(taint.key), .string(taint.value), .string(taint.effect.rawValue), added, age]
+        }
+        Self.addBetaDevices(&rows)
     }
 
-    private static func addSlices<Slice: TypedMessage, Class: TypedMessage>(
-        _ slices: Slice.Type,
-        _ classes: Class.Type,
-        to rows: inout Registration
-    ) {
-        rows.add(classes, columns: [.objectName(), "Age"]) { _, name, age in [name, age] }
-        rows.add(slices, columns: [.objectName(), "Node", "Driver", "Pool", "Age"]) { served, name, age in
-            let converted = DeviceConversion.convert(served.underlying, to: ResourceV1.ResourceSlice.schema)
-            let spec = ResourceV1.ResourceSlice(underlying: converted).spec
-            return [name, .string(spec.nodeName ?? ""), .string(spec.driver), .string(spec.pool.name), age]
-        }
+    private static func addBetaDevices(_ rows: inout Registration) {
+        typealias Beta1 = ResourceV1beta1
+        typealias Beta2 = ResourceV1beta2
+        rows.share(ResourceV1.DeviceClass.schema, with: Beta1.DeviceClass.schema, Beta2.DeviceClass.schema)
+        rows.share(ResourceV1.DeviceTaintRule.schema, with: Beta2.DeviceTaintRule.schema)
+        rows.share(ResourceV1.ResourceClaim.schema, with: Beta1.ResourceClaim.schema, Beta2.ResourceClaim.schema)
+        rows.share(ResourceV1.ResourceSlice.schema, with: Beta1.ResourceSlice.schema, Beta2.ResourceSlice.schema)
+        let templates = ResourceV1.ResourceClaimTemplate.schema
+        rows.share(templates, with: Beta1.ResourceClaimTemplate.schema, Beta2.ResourceClaimTemplate.schema)
     }
 }

@@ -7,12 +7,14 @@ extension TableRows {
     /// Registers the rows of node and pod metrics.
     static func addMetrics(_ rows: inout Registration) {
         let columns: [TableColumn] = [.objectName(), .quantity("cpu"), .quantity("memory"), .duration("Window")]
-        rows.add(MetricsV1beta1.NodeMetrics.self, columns: columns) { metrics, name, _ in
+        rows.add(MetricsV1.NodeMetrics.self, columns: columns) { metrics, name, _ in
             Self.cells(name, usages: [metrics.usage], window: metrics.window)
         }
-        rows.add(MetricsV1beta1.PodMetrics.self, columns: columns) { metrics, name, _ in
+        rows.add(MetricsV1.PodMetrics.self, columns: columns) { metrics, name, _ in
             Self.cells(name, usages: metrics.containers.map(\.usage), window: metrics.window)
         }
+        rows.share(MetricsV1.NodeMetrics.schema, with: MetricsV1beta1.NodeMetrics.schema)
+        rows.share(MetricsV1.PodMetrics.schema, with: MetricsV1beta1.PodMetrics.schema)
     }
 
     private static func cells(

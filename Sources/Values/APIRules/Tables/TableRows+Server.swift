@@ -55,15 +55,32 @@ extension TableRows {
             let status = health.map { $0.status == .true ? "Healthy" : "Unhealthy" } ?? "Unknown"
             return [name, .string(status), .string(health?.message ?? ""), .string(health?.error ?? "")]
         }
-        rows.addNameAndCreation(APIExtensionsV1.CustomResourceDefinition.self)
+        Self.addDefinitions(&rows)
+    }
+
+    private static func addDefinitions(_ rows: inout Registration) {
+        let columns: [TableColumn] = [
+            .objectName(), "Scope", "Versions", .date("Created At"), .wide("Group"), .wide("Kind"), .wide("ShortNames"),
+            TableColumn(name: "Established", type: "boolean", priority: 1),
+        ]
+        rows.add(APIExtensionsV1.CustomResourceDefinition.self, columns: columns) { definition, name, _ in
+            let spec = definition.spec
+            let versions = spec.versions.filter(\.served).map { $0.storage ? "\($0.name)(storage)" : $0.name }
+            return [
+                name, .string(spec.scope.rawValue), .string(versions.sorted().joined(separator: ",")),
+                TableRow.date(definition.metadata.creationTimestamp), .string(spec.group), .string(spec.names.kind),
+                .string(spec.names.shortNames.joined(separator: ",")), .bool(definition.isTrue(.established)),
+            ]
+        }
     }
 
     static func addMigrations(_ rows: inout Registration) {
-        typealias Migration = StorageMigrationV1beta1.StorageVersionMigration
+        typealias Migration = StorageMigrationV1.StorageVersionMigration
         rows.add(Migration.self, columns: ["Name", "Resource", "Status"]) { migration, name, _ in
             let stage = [Migration.Stage.failed, .succeeded, .running].first(where: migration.isTrue)
             return [name, .string(migration.target.description), .string(stage?.rawValue ?? "Unknown")]
         }
+        rows.share(Migration.schema, with: StorageMigrationV1beta1.StorageVersionMigration.schema)
     }
 }
 

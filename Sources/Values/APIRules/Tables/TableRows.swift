@@ -65,6 +65,14 @@ enum TableRows {
             self.register(T.schema, columns: [.objectName(), .date("Created At")], row: nil)
         }
 
+        /// Gives other versions of a declared kind the same columns and cells.
+        mutating func share(_ stable: MessageSchema, with versions: MessageSchema...) {
+            guard let columns = self.columns[stable], let row = self.functions[stable] else { return }
+            for schema in versions {
+                self.register(schema, columns: columns) { row(FieldConversion.convert($0, to: stable)) }
+            }
+        }
+
         @inline(never)
         private mutating func register(
             _ schema: MessageSchema,

@@ -10,7 +10,7 @@ extension Check {
 
     /// Validates a list of standard conditions.
     static func conditions(_ conditions: [MetaV1.Condition], _ path: FieldPath) -> [FieldError] {
-        var errors = Self.unique(conditions.enumerated().map { ($1.type, path.index($0).child("type")) })
+        var errors = Self.unique(conditions.enumerated().map { ($1.type, path.index($0)) })
         for (index, condition) in conditions.enumerated() {
             let place = path.index(index)
             errors += Self.name(condition.type, at: place.child("type"), rule: NameRules.qualifiedName)

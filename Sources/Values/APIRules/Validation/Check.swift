@@ -20,6 +20,14 @@ enum Check {
         value.isEmpty ? [.required(path)] : []
     }
 
+    /// The error of declarative validation for a required field that is missing.
+    static func missing(_ path: FieldPath) -> [FieldError] { [FieldError.required(path)].declarative }
+
+    /// The error of declarative validation for a forbidden change, which does not show the value.
+    static func changed(_ path: FieldPath, _ detail: String = Self.immutable) -> [FieldError] {
+        [FieldError.invalid(path, .null, detail)].declarative
+    }
+
     /// - Parameter supported: the valid values, in the order that the message lists them.
     static func oneOf(_ value: String, supported: [String], at path: FieldPath) -> [FieldError] {
         if value.isEmpty { return [.required(path)] }
@@ -57,6 +65,11 @@ enum Check {
     /// Applies one of `NameRules` to a required text.
     static func name(required value: String, _ path: FieldPath, _ rule: (String) -> [String]) -> [FieldError] {
         value.isEmpty ? [.required(path)] : Self.name(value, at: path, rule: rule)
+    }
+
+    /// As `name(required:)`, for a field of which declarative validation checks only that it is set.
+    static func name(declaredRequired value: String, _ path: FieldPath, _ rule: (String) -> [String]) -> [FieldError] {
+        value.isEmpty ? Self.missing(path) : Self.name(value, at: path, rule: rule)
     }
 
     /// Applies one of `NameRules`.

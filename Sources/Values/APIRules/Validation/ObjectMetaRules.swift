@@ -59,13 +59,18 @@ enum ObjectMetaRules {
 
     private static func ownerErrors(_ owners: [MetaV1.OwnerReference], _ path: FieldPath) -> [FieldError] {
         var errors: [FieldError] = []
-        for owner in owners {
+        for (index, owner) in owners.enumerated() {
+            let place = path.index(index)
             let kind = GroupVersionKind(apiVersion: owner.apiVersion, kind: owner.kind)
-            if kind.version.isEmpty || kind.version.contains("/") {
-                errors.append(.invalid(path.child("apiVersion"), owner.apiVersion, "version must not be empty"))
+            if !owner.apiVersion.isEmpty, kind.version.isEmpty || kind.version.contains("/") {
+                let detail = "must be <group>/<version> or <version>"
+                errors.append(.invalid(place.child("apiVersion"), owner.apiVersion, detail))
             }
-            for (name, value) in [("kind", owner.kind), ("name", owner.name), ("uid", owner.uid)] where value.isEmpty {
-                errors.append(.invalid(path.child(name), value, "must not be empty"))
+            let fields = [
+                ("apiVersion", owner.apiVersion), ("kind", owner.kind), ("name", owner.name), ("uid", owner.uid),
+            ]
+            for (name, value) in fields where value.isEmpty {
+                errors.append(.required(place.child(name), "must not be empty"))
             }
         }
         let controllers = owners.filter { $0.controller == true }

@@ -16,7 +16,8 @@ package enum Validation {
         errors += AutoscalerRules.minimumErrors(object, from: nil, features: features)
         errors += ValidationRules.create[object.schema]?(object) ?? []
         errors += ValidationRules.creation[object.schema]?(object) ?? []
-        return Self.withSchemaErrors(AddressText.excusing(errors, of: object.schema, features: features), object)
+        errors = AddressText.excusing(errors, of: object.schema, features: features)
+        return Self.withSchemaErrors(errors, object).declarativeLast
     }
 
     /// Validates an object on update.
@@ -29,6 +30,7 @@ package enum Validation {
         features: FeatureGates = FeatureGates()
     ) -> [FieldError] {
         let errors = Self.errors(of: object, from: old, in: resource, subresource: subresource, features: features)
+            .declarativeLast
         guard resource.custom == nil, !errors.isEmpty else { return errors }
         // Ratcheting: an object that was stored before a rule became stricter keeps its problems, but gets no new ones.
         let stored = Set(ValidationRules.create[object.schema]?(old) ?? [])
@@ -89,4 +91,15 @@ extension [FieldError] {
         var seen: Set<FieldError> = []
         return self.filter { seen.insert($0).inserted }
     }
+
+    /// The same errors, marked as those of declarative validation. A rule must give these in the order of the fields.
+    var declarative: [FieldError] {
+        self.map { error in
+            var error = error
+            error.isDeclarative = true
+            return error
+        }
+    }
+
+    fileprivate var declarativeLast: [FieldError] { self.filter { !$0.isDeclarative } + self.filter(\.isDeclarative) }
 }

@@ -49,6 +49,7 @@ enum ValidationRules {
         RoleBindingRules.register(&table)
         SigningRequestRules.register(&table)
         TrustBundleRules.register(&table)
+        PodCertificateRules.register(&table)
         VolumeClaimRules.register(&table)
         StorageClassRules.register(&table)
         StorageDriverRules.register(&table)

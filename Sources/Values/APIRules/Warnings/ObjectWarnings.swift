@@ -16,13 +16,21 @@ package enum ObjectWarnings {
 
     /// Returns the warning for every request to a deprecated resource; nil for other resources.
     package static func deprecation(of resource: ResourceDefinition) -> String? {
-        if resource.isOptional, resource.group == "resource.k8s.io" {
-            let since = resource.version == "v1beta1" ? 35 : 36
-            let kind = "\(resource.apiVersion) \(resource.kind)"
-            return "\(kind) is deprecated in v1.\(since)+, unavailable in v1.\(since + 3)+"
-        }
+        if resource.isOptional { return Self.deprecation(ofBeta: resource) }
         guard resource.schema == CoreV1.Endpoints.schema else { return resource.custom?.warning }
         return "v1 Endpoints is deprecated in v1.33+; use discovery.k8s.io/v1 EndpointSlice"
+    }
+
+    /// Kubernetes removes a beta version three releases after it has deprecated it.
+    private static func deprecation(ofBeta resource: ResourceDefinition) -> String? {
+        func text(since minor: Int) -> String {
+            "\(resource.apiVersion) \(resource.kind) is deprecated in v1.\(minor)+, unavailable in v1.\(minor + 3)+"
+        }
+        guard resource.group == "resource.k8s.io" else {
+            return text(since: 37) + "; use \(resource.storageVersion) \(resource.kind)"
+        }
+        guard resource.schema != ResourceV1beta2.DeviceTaintRule.schema else { return nil }
+        return text(since: resource.version == "v1beta1" ? 35 : 36)
     }
 
     /// The uses of an object's name that need a DNS label, for kinds whose names need not be one.

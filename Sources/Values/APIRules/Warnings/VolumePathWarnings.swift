@@ -51,6 +51,13 @@ enum VolumePathWarnings {
         }
         if let fields = source.downwardAPI { return fields.items.map { File(path: $0.path, source: "DownwardAPI") } }
         if let token = source.serviceAccountToken { return [File(path: token.path, source: "ServiceAccountToken")] }
+        if let certificate = source.podCertificate {
+            return [
+                File(path: certificate.certificateChainPath, source: "PodCertificate chain"),
+                File(path: certificate.keyPath, source: "PodCertificate key"),
+                File(path: certificate.credentialBundlePath, source: "PodCertificate credential bundle"),
+            ]
+        }
         guard let bundle = source.clusterTrustBundle else { return [] }
         let name = GoSyntax.quoted(bundle.name ?? bundle.signerName ?? "")
         return [File(path: bundle.path, source: "ClusterTrustBundle \(name)")]

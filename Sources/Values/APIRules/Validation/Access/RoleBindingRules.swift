@@ -13,12 +13,6 @@ enum RoleBindingRules {
         table.always(RBACV1.ClusterRoleBinding.self) { binding in
             Self.errors(binding.roleRef, kinds: ["ClusterRole"]) + Self.errors(binding.subjects, isNamespaced: false)
         }
-        table.onUpdate(RBACV1.RoleBinding.self) { binding, old in
-            Self.changeErrors(binding.roleRef, from: old.roleRef)
-        }
-        table.onUpdate(RBACV1.ClusterRoleBinding.self) { binding, old in
-            Self.changeErrors(binding.roleRef, from: old.roleRef)
-        }
     }
 
     private static func errors(_ role: RBACV1.RoleRef, kinds: [String]) -> [FieldError] {
@@ -28,7 +22,7 @@ enum RoleBindingRules {
             errors.append(.notSupported(path.child("apiGroup"), role.apiGroup, [Self.group]))
         }
         if !kinds.contains(role.kind) { errors.append(.notSupported(path.child("kind"), role.kind, kinds)) }
-        if role.name.isEmpty { return errors + [.required(path.child("name"))] }
+        if role.name.isEmpty { return errors + Check.missing(path.child("name")) }
         return errors + Check.name(role.name, at: path.child("name"), rule: NameRules.pathSegment)
     }
 
@@ -36,7 +30,7 @@ enum RoleBindingRules {
     private static func errors(_ subjects: [RBACV1.Subject], isNamespaced: Bool) -> [FieldError] {
         subjects.enumerated().flatMap { index, subject -> [FieldError] in
             let path = FieldPath("subjects").index(index)
-            var errors = Check.required(subject.name, path.child("name"))
+            var errors = Check.required(subject.name, path.child("name")).declarative
             switch subject.kind {
             case "ServiceAccount":
                 if !subject.name.isEmpty {
@@ -56,10 +50,5 @@ enum RoleBindingRules {
             }
             return errors
         }
-    }
-
-    private static func changeErrors(_ role: RBACV1.RoleRef, from old: RBACV1.RoleRef) -> [FieldError] {
-        guard role != old else { return [] }
-        return [.invalid("roleRef", .structure(role), "cannot change roleRef")]
     }
 }

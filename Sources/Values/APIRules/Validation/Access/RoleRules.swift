@@ -27,9 +27,7 @@ enum RoleRules {
 
     private static func errors(_ rule: RBACV1.PolicyRule, isNamespaced: Bool, _ path: FieldPath) -> [FieldError] {
         var errors: [FieldError] = []
-        if rule.verbs.isEmpty {
-            errors.append(.required(path.child("verbs"), "verbs must contain at least one value"))
-        }
+        if rule.verbs.isEmpty { errors += Check.missing(path.child("verbs")) }
         if !rule.nonResourceURLs.isEmpty {
             let value = BadValue.list(rule.nonResourceURLs)
             let place = path.child("nonResourceURLs")

@@ -4,7 +4,7 @@ internal import Wire
 /// Validation of ClusterTrustBundles and their projections (KEP-3257), except for checks that need an X.509 parser.
 enum TrustBundleRules {
     static func register(_ table: inout ValidationRules.Registration) {
-        table.always(CertificatesV1beta1.ClusterTrustBundle.self) { bundle in
+        table.always(CertificatesV1.ClusterTrustBundle.self) { bundle in
             let name = bundle.metadata.name
             let signer = bundle.spec.signerName
             let errors = Check.name(unlessEmpty: name, "metadata.name") { Self.problems(ofName: $0, signer: signer) }
@@ -17,7 +17,7 @@ enum TrustBundleRules {
             guard name.contains(":") else { return NameRules.dnsSubdomain(name) }
             return [#"ClusterTrustBundle without signer name must not have ":" in its name"#]
         }
-        let prefix = CertificatesV1beta1.ClusterTrustBundle.namePrefix(ofSigner: signer)
+        let prefix = CertificatesV1.ClusterTrustBundle.namePrefix(ofSigner: signer)
         guard name.hasPrefix(prefix) else {
             return ["ClusterTrustBundle for signerName \(signer) must be named with prefix \(prefix)"]
         }
@@ -51,7 +51,7 @@ enum TrustBundleRules {
     }
 }
 
-extension CertificatesV1beta1.ClusterTrustBundle {
+extension CertificatesV1.ClusterTrustBundle {
     /// The prefix of the names of a signer's bundles: `example.com:signer:`.
     package static func namePrefix(ofSigner signer: String) -> String {
         String(signer.map { $0 == "/" ? ":" : $0 }) + ":"

@@ -55,7 +55,7 @@ enum AdmissionBindingRules {
                 + "response and headers serves no purpose)"
             errors.append(.invalid(path, .list(actions), detail))
         }
-        if seen.isEmpty { errors.append(.required(path, "at least one validation action is required")) }
+        if seen.isEmpty { errors += Check.missing(path) }
         return errors
     }
 }

@@ -22,8 +22,8 @@ enum NodeRules {
                 errors.append(.forbidden("spec.externalID", "may not be updated"))
             }
             if !old.spec.providerID.isEmpty, node.spec.providerID != old.spec.providerID {
-                let detail = "node updates may not change providerID except from \"\" to valid"
-                errors.append(.forbidden("spec.providerID", detail))
+                let change = node.spec.providerID.isEmpty ? "cleared" : "modified"
+                errors.append(.invalid("spec.providerID", .null, "field cannot be \(change) once set"))
             }
             return errors
         }

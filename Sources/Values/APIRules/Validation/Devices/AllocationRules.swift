@@ -39,7 +39,7 @@ enum AllocationRules {
 
         func errors(_ path: FieldPath) -> [FieldError] {
             DeviceCheck.identity(driver: self.driver, pool: self.pool, device: self.device, at: path)
-                + Check.name(ifSet: self.id, path.child("shareID"), AllocationRules.uuidProblems)
+                + Check.name(ifSet: self.id, path.child("shareID"), AllocationRules.uuidProblems).declarative
         }
     }
 
@@ -53,7 +53,7 @@ enum AllocationRules {
     static func errors(_ claim: ResourceV1.ResourceClaim, from old: ResourceV1.ResourceClaim) -> [FieldError] {
         let path: FieldPath = "status.reservedFor"
         let consumers = claim.status.reservedFor
-        var errors = DeviceCheck.each(consumers, max: ResourceClaims.consumersMax, key: \.uid, at: path) {
+        var errors = DeviceCheck.eachDeclared(consumers, max: ResourceClaims.consumersMax, key: \.uid, at: path) {
             user,
             place in
             [("resource", user.resource), ("name", user.name), ("uid", user.uid)].flatMap { field, value in
@@ -70,7 +70,7 @@ enum AllocationRules {
             errors.append(.forbidden(path, detail))
         }
         guard let held = old.status.allocation else { return errors + Self.errors(allocation, for: claim.spec.devices) }
-        if held != allocation { errors.append(.invalid("status.allocation", .structure(allocation), Check.immutable)) }
+        if held != allocation { errors += Check.changed("status.allocation", "field cannot be modified once set") }
         return errors
     }
 
@@ -130,14 +130,10 @@ enum AllocationRules {
     }
 
     private static func uuidProblems(_ text: String) -> [String] {
-        guard [32, 36, 38, 45].contains(text.utf8.count) else {
-            return ["error validating uid: invalid UUID length: \(text.utf8.count)"]
-        }
         let form = "xxxxxxxx-xxxx-xxxx-xxxx-xxxxxxxxxxxx"
         let isNormal = text.utf8.elementsEqual(form.utf8) { byte, wanted in
             wanted == UInt8(ascii: "x") ? "0123456789abcdef".utf8.contains(byte) : byte == wanted
         }
-        let detail = "uid must be in RFC 4122 normalized form, `\(form)` with lowercase hexadecimal characters"
-        return isNormal ? [] : [detail]
+        return isNormal ? [] : ["must be a lowercase UUID in 8-4-4-4-12 format"]
     }
 }

@@ -57,11 +57,11 @@ enum CapacityPolicyRules {
         }
         let excess = "is larger than capacity value: \(total)"
         if least > total { refuse(least, at: "min", "min \(excess)") }
-        if standard < least { refuse(standard, at: "min", "default is less than min: \(least)") }
+        if standard < least { refuse(standard, at: "default", "default is less than min: \(least)") }
         if let most = range.max?.amount {
             if least > most { refuse(least, at: "max", "min is larger than max: \(most)") }
             if most > total { refuse(most, at: "max", "max \(excess)") }
-            if standard > most { refuse(standard, at: "max", "default is more than max: \(most)") }
+            if standard > most { refuse(standard, at: "default", "default is more than max: \(most)") }
         }
         guard let step = range.step?.amount else { return errors }
         guard step.value > 0 else {

@@ -31,6 +31,24 @@ enum DeviceCheck {
         return errors + Check.unique(entries.enumerated().map { ($1[keyPath: key], path.index($0)) })
     }
 
+    /// As `each`, for a list whose length and keys declarative validation checks. A duplicate is shown whole.
+    static func eachDeclared<Entry>(
+        _ entries: [Entry],
+        max: Int = Self.entriesMax,
+        key: KeyPath<Entry, String>? = nil,
+        at path: FieldPath,
+        _ rule: (Entry, FieldPath) -> [FieldError]
+    ) -> [FieldError] {
+        guard entries.count <= max else { return Check.count(entries, max: max, path).declarative }
+        var seen: TextSet = []
+        let duplicates = entries.enumerated().compactMap { index, entry -> FieldError? in
+            guard let name = key.map({ entry[keyPath: $0] }), !seen.insert(name).inserted else { return nil }
+            let whole = (entry as? any TypedMessage)?.underlying.jsonValue
+            return .duplicate(path.index(index), whole.map(BadValue.json) ?? .string(name))
+        }
+        return duplicates.declarative + Self.each(entries, max: max, at: path, rule)
+    }
+
     static func segments(of name: String) -> [String] {
         name.utf8.split(separator: UInt8(ascii: "/"), omittingEmptySubsequences: false)
             .map { String(decoding: $0, as: UTF8.self) }
@@ -60,15 +78,20 @@ enum DeviceCheck {
     }
 
     /// The name of an attribute or a capacity: a C identifier, with or without a domain before it.
-    static func qualifiedName(_ name: String, _ path: FieldPath) -> [FieldError] {
+    /// - Parameter words: the terms for the two parts in the errors.
+    static func qualifiedName(
+        _ name: String,
+        _ path: FieldPath,
+        words: (domain: String, identifier: String) = ("the domain", "the name")
+    ) -> [FieldError] {
         let parts = Self.segments(of: name)
         // Kubernetes accepts any name with several slashes.
         guard parts.count <= 2, let identifier = parts.last else { return [] }
         var errors: [FieldError] = []
         if parts.count == 2 {
-            errors =
-                parts[0].isEmpty ? [.invalid(path, "", "the domain must not be empty")] : Self.driver(parts[0], path)
-            if identifier.isEmpty { return errors + [.invalid(path, "", "the name must not be empty")] }
+            let empty = FieldError.invalid(path, "", "\(words.domain) must not be empty")
+            errors = parts[0].isEmpty ? [empty] : Self.driver(parts[0], path)
+            if identifier.isEmpty { return errors + [.invalid(path, "", "\(words.identifier) must not be empty")] }
         }
         errors += Check.bytes(identifier, max: 32, path)
         let bytes = identifier.utf8
@@ -90,7 +113,7 @@ enum DeviceCheck {
     static func configuration(_ configuration: ResourceV1.DeviceConfiguration, _ path: FieldPath) -> [FieldError] {
         let place = path.child("opaque")
         guard let opaque = configuration.opaque else { return [.required(place)] }
-        return Self.driver(opaque.driver, place.child("driver"))
+        return Self.driver(opaque.driver, place.child("driver")).declarative
             + Self.object(opaque.parameters.raw, place.child("parameters"))
     }
 

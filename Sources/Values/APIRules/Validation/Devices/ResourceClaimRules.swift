@@ -26,25 +26,33 @@ enum ResourceClaimRules {
     }
 
     private static func classErrors(_ spec: ResourceV1.DeviceClassSpec) -> [FieldError] {
-        var errors = DeviceCheck.each(spec.selectors, at: "spec.selectors", Self.selectorErrors)
-        errors += DeviceCheck.each(spec.config, at: "spec.config") {
+        var errors = DeviceCheck.eachDeclared(spec.selectors, at: "spec.selectors", Self.selectorErrors)
+        errors += DeviceCheck.eachDeclared(spec.config, at: "spec.config") {
             DeviceCheck.configuration($0.deviceConfiguration, $1)
         }
-        if let name = spec.extendedResourceName,
-            !QuotaNames.isExtended(name) || !NameRules.qualifiedName("requests.\(name)").isEmpty
-        {
-            errors.append(.invalid("spec.extendedResourceName", name, "must be a valid extended resource name"))
+        let name = spec.extendedResourceName
+        return errors + Check.name(ifSet: name, "spec.extendedResourceName", Self.extendedNameProblems).declarative
+    }
+
+    private static func extendedNameProblems(_ name: String) -> [String] {
+        var problems: [String] = []
+        if !name.contains("/") {
+            problems.append("a name must be a domain-prefixed path, such as 'example.com/my-prop'")
         }
-        return errors
+        if name.contains("kubernetes.io/") { problems.append(#"must not have "kubernetes.io/" domain"#) }
+        if name.hasPrefix("requests.") { problems.append(#"must not have "requests." prefix"#) }
+        // A quota names the resource with this prefix.
+        return problems + NameRules.qualifiedName("requests.\(name)")
     }
 
     private static func errors(_ claim: ResourceV1.DeviceClaim, _ path: FieldPath) -> [FieldError] {
         let names = RequestNames(claim)
-        var errors = DeviceCheck.each(claim.requests, key: \.name, at: path.child("requests"), Self.requestErrors)
-        errors += DeviceCheck.each(claim.constraints, at: path.child("constraints")) { constraint, place in
+        let requests = path.child("requests")
+        var errors = DeviceCheck.eachDeclared(claim.requests, key: \.name, at: requests, Self.requestErrors)
+        errors += DeviceCheck.eachDeclared(claim.constraints, at: path.child("constraints")) { constraint, place in
             names.errors(ofList: constraint.requests, in: place) + Self.attributeErrors(constraint, place)
         }
-        errors += DeviceCheck.each(claim.config, at: path.child("config")) { config, place in
+        errors += DeviceCheck.eachDeclared(claim.config, at: path.child("config")) { config, place in
             names.errors(ofList: config.requests, in: place)
                 + DeviceCheck.configuration(config.deviceConfiguration, place)
         }
@@ -57,11 +65,12 @@ enum ResourceClaimRules {
             return [.required(path, "\(choice), but multiple fields are set")]
         }
         let place = path.child(constraint.matchAttribute == nil ? "distinctAttribute" : "matchAttribute")
-        let errors = DeviceCheck.qualifiedName(name, place)
-        guard !name.utf8.contains(UInt8(ascii: "/")) else { return errors }
-        return errors + [
-            .invalid(place, name, "a fully qualified name must be a domain and a name separated by a slash")
-        ]
+        var errors = DeviceCheck.qualifiedName(name, place, words: ("prefix", "name"))
+        if !name.utf8.contains(UInt8(ascii: "/")) {
+            let detail = "a fully qualified name must be a domain and a name separated by a slash"
+            errors.append(.invalid(place, name, detail))
+        }
+        return errors.declarative
     }
 
     private static func requestErrors(_ request: ResourceV1.DeviceRequest, _ path: FieldPath) -> [FieldError] {
@@ -70,28 +79,30 @@ enum ResourceClaimRules {
         switch (request.exactly, request.firstAvailable.isEmpty) {
         case (nil, true): return errors + [.required(path, choice)]
         case (_?, false): return errors + [.invalid(path, .null, "\(choice), but multiple fields are set")]
-        case (let exact?, true): return errors + Self.exactErrors(exact, path.child("exactly"))
+        case (let exact?, true):
+            let place = path.child("exactly")
+            return errors + Self.classNameErrors(exact.deviceClassName, in: place) + Self.exactErrors(exact, place)
         case (nil, false):
             let list = request.firstAvailable
             let place = path.child("firstAvailable")
-            return errors
-                + DeviceCheck.each(list, max: Self.subrequestsMax, key: \.name, at: place, Self.subrequestErrors)
+            let max = Self.subrequestsMax
+            return errors + DeviceCheck.eachDeclared(list, max: max, key: \.name, at: place, Self.subrequestErrors)
         }
     }
 
     private static func subrequestErrors(_ request: ResourceV1.DeviceSubRequest, _ path: FieldPath) -> [FieldError] {
-        let exact = DeviceConversion.convert(request.underlying, to: ResourceV1.ExactDeviceRequest.schema)
+        let exact = FieldConversion.convert(request.underlying, to: ResourceV1.ExactDeviceRequest.schema)
         return DeviceCheck.label(request.name, path.child("name"))
+            + Self.classNameErrors(request.deviceClassName, in: path).declarative
             + Self.exactErrors(ResourceV1.ExactDeviceRequest(underlying: exact), path)
     }
 
+    private static func classNameErrors(_ name: String, in path: FieldPath) -> [FieldError] {
+        Check.name(required: name, path.child("deviceClassName"), NameRules.dnsSubdomain)
+    }
+
     private static func exactErrors(_ request: ResourceV1.ExactDeviceRequest, _ path: FieldPath) -> [FieldError] {
-        var errors = Check.name(
-            required: request.deviceClassName,
-            path.child("deviceClassName"),
-            NameRules.dnsSubdomain
-        )
-        errors += DeviceCheck.each(request.selectors, at: path.child("selectors"), Self.selectorErrors)
+        var errors = DeviceCheck.eachDeclared(request.selectors, at: path.child("selectors"), Self.selectorErrors)
         let count = path.child("count")
         let value = BadValue.integer(request.count)
         switch request.allocationMode {
@@ -99,7 +110,8 @@ enum ResourceClaimRules {
             errors.append(.invalid(count, value, "must not be specified when allocationMode is 'All'"))
         case .exactCount where request.count <= 0: errors.append(.invalid(count, value, "must be greater than zero"))
         default:
-            errors += Check.oneOf(ifSet: request.allocationMode, [.all, .exactCount], path.child("allocationMode"))
+            let place = path.child("allocationMode")
+            errors += Check.oneOf(ifSet: request.allocationMode, [.all, .exactCount], place).declarative
         }
         let place = path.child("tolerations")
         return errors + DeviceCheck.each(request.tolerations, max: .max, at: place, DeviceTaintRules.tolerationErrors)
@@ -133,7 +145,7 @@ extension ResourceClaimRules {
         }
 
         func errors(ofList names: [String], in path: FieldPath) -> [FieldError] {
-            DeviceCheck.each(names, key: \.self, at: path.child("requests")) { self.errors(of: $0, $1) }
+            DeviceCheck.eachDeclared(names, key: \.self, at: path.child("requests")) { self.errors(of: $0, $1) }
         }
 
         func errors(of name: String, _ path: FieldPath) -> [FieldError] {

@@ -30,17 +30,23 @@ enum ResourceSliceRules {
         errors += DeviceCheck.each(spec.devices, max: limit, key: \.name, at: "spec.devices") {
             Self.deviceErrors($0, in: spec, $1)
         }
-        errors += DeviceCheck.each(spec.sharedCounters, max: 8, key: \.name, at: "spec.sharedCounters") { set, place in
-            Check.name(required: set.name, place.child("name"), NameRules.dnsLabel)
-                + Self.counterErrors(set.counters, place)
+        errors += DeviceCheck.eachDeclared(spec.sharedCounters, max: 8, key: \.name, at: "spec.sharedCounters") {
+            Self.counterErrors($0.counters, ofSet: $0.name, namedIn: "name", $1)
         }
         return errors
     }
 
-    private static func counterErrors(_ counters: [String: ResourceV1.Counter], _ path: FieldPath) -> [FieldError] {
+    private static func counterErrors(
+        _ counters: [String: ResourceV1.Counter],
+        ofSet set: String,
+        namedIn field: String,
+        _ path: FieldPath
+    ) -> [FieldError] {
         let place = path.child("counters")
-        guard !counters.isEmpty else { return [.required(place)] }
-        return DeviceCheck.each(counters.keys.sorted(), at: place) { name, _ in DeviceCheck.label(name, place) }
+        var errors = Check.name(required: set, path.child(field), NameRules.dnsLabel)
+        if counters.isEmpty { errors.append(.required(place)) }
+        errors += DeviceCheck.each(counters.keys.sorted(), at: place) { name, _ in DeviceCheck.label(name, place) }
+        return errors.declarative
     }
 
     private static func deviceErrors(
@@ -66,12 +72,11 @@ enum ResourceSliceRules {
             errors += DeviceCheck.qualifiedName(name, place)
             errors += CapacityPolicyRules.errors(capacity, isShared: isShared, place.key(name))
         }
-        errors += DeviceCheck.each(device.taints, max: 16, at: path.child("taints"), DeviceTaintRules.taintErrors)
         let consumed = path.child("consumesCounters")
-        errors += DeviceCheck.each(device.consumesCounters, max: 2, key: \.counterSet, at: consumed) { use, place in
-            Check.name(required: use.counterSet, place.child("counterSet"), NameRules.dnsLabel)
-                + Self.counterErrors(use.counters, place)
+        errors += DeviceCheck.eachDeclared(device.consumesCounters, max: 2, key: \.counterSet, at: consumed) {
+            Self.counterErrors($0.counters, ofSet: $0.counterSet, namedIn: "counterSet", $1)
         }
+        errors += DeviceCheck.each(device.taints, max: 16, at: path.child("taints"), DeviceTaintRules.taintErrors)
         errors += NodeChoice.errors(device, isPerDevice: spec.perDeviceNodeSelection == true, path)
         let awaited = device.bindingConditions
         let failures = device.bindingFailureConditions
@@ -85,11 +90,18 @@ enum ResourceSliceRules {
             errors.append(.invalid(path.child("version"), version, detail))
         }
         errors += Check.bytes(attribute.version ?? "", max: Self.valueBytesMax, path.child("version"))
-        let given = [attribute.int != nil, attribute.bool != nil, attribute.string != nil, attribute.version != nil]
-        let count = given.count { $0 }
-        guard count != 1 else { return errors }
-        let value: BadValue = count == 0 ? .string("") : .structure(attribute)
-        return errors + [.invalid(path, value, "exactly one value must be specified")]
+        let members = [
+            ("int", attribute.int != nil), ("bool", attribute.bool != nil), ("string", attribute.string != nil),
+            ("version", attribute.version != nil),
+        ]
+        let given = members.filter(\.1).map(\.0)
+        guard given.count != 1 else { return errors }
+        let all = "one of: `int`, `bool`, `string`, `version`, `ints`, `bools`, `strings`, `versions`"
+        let error: FieldError =
+            given.isEmpty
+            ? .invalid(path, "", "must specify \(all)")
+            : .invalid(path, "{\(given.joined(separator: ", "))}", "must specify exactly \(all)")
+        return errors + [error].declarative
     }
 }
 

@@ -29,7 +29,8 @@ enum PriorityLevelRules {
                 }
                 errors +=
                     spec.limited.map { Self.errors($0, path.child("limited")) }
-                    ?? [.required(path.child("limited"), "must not be empty when type is Limited")]
+                    ?? Check.missing(path.child("limited"))
+            case .unset: errors += Check.missing(path.child("type"))
             default: errors.append(.notSupported(path.child("type"), spec.type, [.exempt, .limited]))
             }
             return errors
@@ -74,8 +75,8 @@ enum PriorityLevelRules {
             let detail = "must be nil if limited.limitResponse.type is not Limited"
             return response.queuing == nil ? [] : [.forbidden(place, detail)]
         case .queue:
-            let missing = "must not be empty if limited.limitResponse.type is Limited"
-            return response.queuing.map { Self.errors($0, place) } ?? [.required(place, missing)]
+            return response.queuing.map { Self.errors($0, place) } ?? Check.missing(place)
+        case .unset: return Check.missing(path.child("type"))
         default: return [.notSupported(path.child("type"), response.type, [.queue, .reject])]
         }
     }

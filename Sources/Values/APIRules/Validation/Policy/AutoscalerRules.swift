@@ -28,7 +28,8 @@ enum AutoscalerRules {
         let wasZero = old.map { Autoscaler(underlying: $0).spec.minReplicas == 0 } ?? false
         let bound: Int32 = wasZero || features.has(.hpaScaleToZero) ? 0 : 1
         guard minimum < bound else { return [] }
-        return [.invalid("spec.minReplicas", .integer(minimum), "must be greater than or equal to \(bound)")]
+        let detail = "must be greater than or equal to \(bound)"
+        return [FieldError.invalid("spec.minReplicas", .integer(minimum), detail)].declarative
     }
 
     private static func replicaErrors(
@@ -39,8 +40,10 @@ enum AutoscalerRules {
         let min = spec.minReplicas
         let max = spec.maxReplicas
         let place = path.child("maxReplicas")
-        if max == 0 { errors.append(.required(place, "must be set and greater than 0")) }
-        if max < 0 { errors.append(.invalid(place, .integer(max), "must be greater than or equal to 1")) }
+        if max == 0 { errors += Check.missing(place) }
+        if max < 0 {
+            errors += [FieldError.invalid(place, .integer(max), "must be greater than or equal to 1")].declarative
+        }
         if let min, max < min {
             errors.append(.invalid(place, .integer(max), "must be greater than or equal to `minReplicas`"))
         }

@@ -11,7 +11,7 @@ enum EndpointRules {
 
     static func register(_ table: inout ValidationRules.Registration) {
         table.always(DiscoveryV1.EndpointSlice.self) { slice in
-            var errors = Check.oneOf(slice.addressType, supported: [.fqdn, .ipv4, .ipv6], at: "addressType")
+            var errors = Check.oneOf(slice.addressType, supported: [.fqdn, .ipv4, .ipv6], at: "addressType").declarative
             errors += Self.errors(slice.ports, "ports")
             return errors + Self.errors(in: slice.endpoints, type: slice.addressType, at: "endpoints")
         }
@@ -32,7 +32,7 @@ enum EndpointRules {
         }
         return endpoints.enumerated().flatMap { index, endpoint -> [FieldError] in
             let place = path.index(index).child("addresses")
-            if endpoint.addresses.isEmpty { return [.required(place, "must contain at least 1 address")] }
+            if endpoint.addresses.isEmpty { return Check.missing(place) }
             if endpoint.addresses.count > Self.addressesMax {
                 return [.tooMany(place, count: endpoint.addresses.count, max: Self.addressesMax)]
             }

@@ -63,9 +63,7 @@ enum NetworkPolicyRules {
             errors += Check.portNumber(number.intVal, path.child("port"))
             guard let end = port.endPort else { return errors }
             if end < number.intVal {
-                errors.append(
-                    .invalid(place, .integer(Int64(number.intVal)), "must be greater than or equal to `port`")
-                )
+                errors.append(.invalid(place, .integer(end), "must be greater than or equal to `port`"))
             }
             return errors + Check.portNumber(end, place)
         }

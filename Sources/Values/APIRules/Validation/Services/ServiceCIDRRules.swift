@@ -11,10 +11,6 @@ enum ServiceCIDRRules {
         table.onCreate(NetworkingV1.ServiceCIDR.self) { Self.errors($0.spec.cidrs) }
         table.onUpdate(NetworkingV1.ServiceCIDR.self) { Self.errors($0.spec.cidrs, from: $1.spec.cidrs) }
         table.always(NetworkingV1.IPAddress.self) { Self.errors(ofParent: $0.spec.parentRef, at: "spec.parentRef") }
-        table.onUpdate(NetworkingV1.IPAddress.self) { address, old in
-            guard address.spec != old.spec else { return [] }
-            return [.invalid("spec.parentRef", .structure(address.spec.parentRef), Check.immutable)]
-        }
     }
 
     /// The rule for the name of an IPAddress, which is unique only if an address has one spelling.
@@ -45,10 +41,10 @@ enum ServiceCIDRRules {
     }
 
     private static func errors(ofParent parent: NetworkingV1.ParentReference?, at path: FieldPath) -> [FieldError] {
-        guard let parent else { return [.required(path)] }
+        guard let parent else { return Check.missing(path) }
         var errors = Check.name(unlessEmpty: parent.group, path.child("group"), NameRules.dnsSubdomain)
-        errors += Check.name(required: parent.resource, path.child("resource"), NameRules.pathSegment)
-        errors += Check.name(required: parent.name, path.child("name"), NameRules.pathSegment)
+        errors += Check.name(declaredRequired: parent.resource, path.child("resource"), NameRules.pathSegment)
+        errors += Check.name(declaredRequired: parent.name, path.child("name"), NameRules.pathSegment)
         return errors + Check.name(unlessEmpty: parent.namespace, path.child("namespace"), NameRules.pathSegment)
     }
 }

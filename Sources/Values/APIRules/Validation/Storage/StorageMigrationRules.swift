@@ -3,7 +3,7 @@ internal import Wire
 
 /// Validation of StorageVersionMigrations.
 enum StorageMigrationRules {
-    private typealias Migration = StorageMigrationV1beta1.StorageVersionMigration
+    private typealias Migration = StorageMigrationV1.StorageVersionMigration
 
     static func register(_ table: inout ValidationRules.Registration) {
         table.always(Migration.self) { Self.errors($0.target) }

@@ -8,7 +8,7 @@ enum VolumeAttachmentRules {
             let spec = attachment.spec
             let path = FieldPath("spec")
             let errors =
-                StorageDriverRules.nameErrors(spec.attacher, path.child("attacher"))
+                StorageDriverRules.nameErrors(spec.attacher, path.child("attacher")).declarative
                 + Self.errors(spec.source, path.child("source"))
                 + Check.name(spec.nodeName, at: path.child("nodeName"), rule: NameRules.dnsSubdomain)
             guard let name = spec.source.persistentVolumeName else { return errors }

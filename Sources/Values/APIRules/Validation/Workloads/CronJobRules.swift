@@ -28,7 +28,7 @@ enum CronJobRules {
         var errors: [FieldError] = []
         let schedule = path.child("schedule")
         if spec.schedule.isEmpty {
-            errors.append(.required(schedule))
+            errors += Check.missing(schedule)
         } else if let detail = CronSchedule.problem(in: spec.schedule) {
             errors.append(.invalid(schedule, spec.schedule, detail))
         }

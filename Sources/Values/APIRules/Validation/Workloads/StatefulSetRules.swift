@@ -3,24 +3,8 @@ internal import Wire
 
 /// Validation of StatefulSets.
 enum StatefulSetRules {
-    private static let changeable: TextSet = [
-        "replicas", "ordinals", "template", "updateStrategy", "persistentVolumeClaimRetentionPolicy", "minReadySeconds",
-        "revisionHistoryLimit",
-    ]
-
     static func register(_ table: inout ValidationRules.Registration) {
         table.always(AppsV1.StatefulSet.self) { set in Self.errors(set.spec, "spec") }
-        table.onUpdate(AppsV1.StatefulSet.self) { set, old in
-            let isChanged = set.spec.underlying.schema.fields.contains { field in
-                field.json.map { !Self.changeable.contains($0) } ?? true
-                    && set.spec.underlying[field.number] != old.spec.underlying[field.number]
-            }
-            let detail =
-                "updates to statefulset spec for fields other than 'replicas', 'ordinals', 'template', "
-                + "'updateStrategy', 'revisionHistoryLimit', 'persistentVolumeClaimRetentionPolicy' and "
-                + "'minReadySeconds' are forbidden"
-            return isChanged ? [.forbidden("spec", detail)] : []
-        }
     }
 
     private static func errors(_ spec: AppsV1.StatefulSetSpec, _ path: FieldPath) -> [FieldError] {
@@ -87,7 +71,7 @@ enum StatefulSetRules {
             let zero: [FieldError] = WorkloadRules.isZero(most) ? [.invalid(place, .message(most), "cannot be 0")] : []
             return errors + Check.countOrPercent(most, place) + zero + Check.notMoreThanAll(most, place)
         default:
-            return [.invalid(path, strategy.type, "must be 'RollingUpdate' or 'OnDelete'")]
+            return [.invalid(path, .structure(strategy), "must be 'RollingUpdate' or 'OnDelete'")]
         }
     }
 }

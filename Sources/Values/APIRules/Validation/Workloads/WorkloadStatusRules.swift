@@ -18,7 +18,11 @@ enum WorkloadStatusRules {
             Self.countErrors(new.status.underlying, except: "observedGeneration")
         }
         table.onStatus(AutoscalingV2.HorizontalPodAutoscaler.self) { new, _ in
-            Self.countErrors(new.status.underlying, except: "observedGeneration")
+            let conditions = new.status.conditions.enumerated().flatMap { index, condition in
+                let place = FieldPath("status.conditions").index(index).child("observedGeneration")
+                return Check.nonNegative(condition.observedGeneration, place)
+            }
+            return conditions + Self.countErrors(new.status.underlying, except: "observedGeneration")
         }
     }
 

@@ -1,11 +1,11 @@
 internal import KubernetesAPI
 package import Wire
 
-/// Converts the kinds of `resource.k8s.io` between `v1`, `v1beta2` and `v1beta1`, without loss.
+/// Converts, without loss, between the versions of a kind in which the fields have the same names.
 ///
-/// Fields have the same names in all versions, and differ only in their nesting: `v1beta1` keeps most of a device in
-/// `basic`, and the later versions keep most of a request in `exactly`.
-package enum DeviceConversion {
+/// In `resource.k8s.io` they differ in their nesting: `v1beta1` keeps most of a device in `basic`, and the later
+/// versions keep most of a request in `exactly`.
+package enum FieldConversion {
     /// The message as `schema` has it.
     package static func convert(_ message: Message, to schema: MessageSchema) -> Message {
         guard message.schema != schema else { return message }
