@@ -194,7 +194,7 @@ let package = Package(
         library(.drivers, "Systemd", ["CSystemd", "Core", "Linux"]),
         library(.drivers, "Jail", ["CJail", "Core", "Linux"]),
         library(.drivers, "Credentials", ["Core", "Documents", "Linux"]),
-        library(.drivers, "Identity", ["Core", "Certificates", "Credentials", crypto, x509, jwt]),
+        library(.drivers, "Identity", ["Core", "Certificates", "Credentials", crypto, cryptoExtras, x509, jwt]),
         library(
             .drivers,
             "Transport",

@@ -47,6 +47,9 @@ struct AdmissionConfigurationTests {
         let limits =
             "{name: EventRateLimit, configuration: {apiVersion: eventratelimit.admission.k8s.io/v1alpha1, "
             + "kind: Configuration, limits: ["
+        let hooks =
+            "{name: MutatingAdmissionWebhook, configuration: {apiVersion: apiserver.config.k8s.io/v1, "
+            + "kind: WebhookAdmissionConfiguration, "
         for (plugin, expected) in [
             (
                 embedded + "kind: PodSecurityConfiguration, defaults: {warn: strict}}}",
@@ -66,6 +69,8 @@ struct AdmissionConfigurationTests {
                 #"limits[0].type: Unsupported value: "Pod": supported values: "Namespace", "Server", "#
             ),
             (limits + "{type: User, qps: 0, burst: 1}]}}", "limits[0].qps: Invalid value: 0: must be positive"),
+            (hooks + "staticManifestsDir: a}}", #"staticManifestsDir: Invalid value: "a": must be an absolute"#),
+            (hooks + "kubeConfigFile: /a}}", #"kubeConfigFile: Invalid value: "/a": this server shows no"#),
             (limits + "{type: User, qps: 1}]}}", "limits[0].burst: Invalid value: 0: must be positive"),
         ] {
             let error = #expect(throws: ConfigurationError.self) {

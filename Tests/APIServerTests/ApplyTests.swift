@@ -122,7 +122,7 @@ struct ApplyTests {
             let strict = try await server.apply(path, twice, query: "&fieldValidation=Strict")
             #expect(strict.status == 400)
             #expect(
-                strict["message"]?.string == "error strict decoding YAML: error converting YAML to JSON: yaml: "
+                strict["message"]?.string == "error strict decoding patch: error converting YAML to JSON: yaml: "
                     + "unmarshal errors:\n" + #"  line 1: key "x" already set in map"#
             )
             let warned = try await server.apply(path, twice)
@@ -171,9 +171,9 @@ struct ApplyTests {
                     + "  .data.x: expected string, got &value.valueUnstructured{Value:1}\n"
                     + "  .nope: field not declared in schema"
             )
-            #expect(try await rejection("[]").hasPrefix("400 error decoding YAML: error unmarshaling JSON"))
+            #expect(try await rejection("[]").hasPrefix("400 error decoding patch: error unmarshaling JSON"))
             #expect(
-                try await rejection("a: [").hasPrefix("400 error decoding YAML: error converting YAML to JSON: yaml:")
+                try await rejection("a: [").hasPrefix("400 error encoding patch: yaml:")
             )
             _ = try await server.apply(path, Self.map(#""data":{"x":"1"}"#))
             let stale = try await rejection(

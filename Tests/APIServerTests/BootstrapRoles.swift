@@ -1,4 +1,4 @@
-/// The roles and bindings that Kubernetes v1.36.2 makes at its start, and metrics-server's role for readers: kind,
+/// The roles and bindings that Kubernetes v1.37 makes at its start, and metrics-server's role for readers: kind,
 /// name, and a fingerprint of all they say.
 enum BootstrapRoles {
     static let table = """
@@ -17,13 +17,14 @@ enum BootstrapRoles {
         ClusterRole system:certificates.k8s.io:kube-apiserver-client-kubelet-approver 242aa78fc954a581
         ClusterRole system:certificates.k8s.io:kubelet-serving-approver 951dc3f12b054246
         ClusterRole system:certificates.k8s.io:legacy-unknown-approver a97081085d87eacf
+        ClusterRole system:cluster-trust-bundle-discovery 2d825fc2b74eb2da
         ClusterRole system:controller:attachdetach-controller 70274986c4397e36
         ClusterRole system:controller:certificate-controller 621bca156c36a0d3
         ClusterRole system:controller:clusterrole-aggregation-controller 6b9d4b37cb9aab26
         ClusterRole system:controller:cronjob-controller 14ef3778ddd611fb
         ClusterRole system:controller:daemon-set-controller 7338f5ff82243b59
         ClusterRole system:controller:deployment-controller 559ec374e8b6645e
-        ClusterRole system:controller:device-taint-eviction-controller d57f3d9358c58c69
+        ClusterRole system:controller:device-taint-eviction-controller 33470abb77ad260a
         ClusterRole system:controller:disruption-controller b679c628590821cb
         ClusterRole system:controller:endpoint-controller 1b28e4eff60a4ac1
         ClusterRole system:controller:endpointslice-controller 2128f1127288f5e4
@@ -33,11 +34,13 @@ enum BootstrapRoles {
         ClusterRole system:controller:generic-garbage-collector a837e102bb0d853b
         ClusterRole system:controller:horizontal-pod-autoscaler 21d9ee5a926b86f5
         ClusterRole system:controller:job-controller 54000c1a2866fd02
+        ClusterRole system:controller:kube-apiserver-serving-clustertrustbundle-publisher 395a9645654b8477
         ClusterRole system:controller:legacy-service-account-token-cleaner eeaa00f5488b4eb0
         ClusterRole system:controller:namespace-controller 50b1e6f1b6fa5fc0
-        ClusterRole system:controller:node-controller 1f89997955c76c7b
+        ClusterRole system:controller:node-controller 97b8b1f43bd662fa
         ClusterRole system:controller:persistent-volume-binder 21412f28d40cbedb
         ClusterRole system:controller:pod-garbage-collector 51860b91a0155868
+        ClusterRole system:controller:podcertificaterequestcleaner 0c752db8b7cde76e
         ClusterRole system:controller:pv-protection-controller 40454741c0ea1efd
         ClusterRole system:controller:pvc-protection-controller 64b7398935670e36
         ClusterRole system:controller:replicaset-controller 3dfcf06fd6f85087
@@ -51,6 +54,7 @@ enum BootstrapRoles {
         ClusterRole system:controller:service-cidrs-controller c72c496cf2d8d537
         ClusterRole system:controller:service-controller cc4accc464cfd77c
         ClusterRole system:controller:statefulset-controller 43432a2b9e53eac4
+        ClusterRole system:controller:storage-version-migrator-controller 648bea1155c02bc8
         ClusterRole system:controller:ttl-after-finished-controller 719df74a5e090a3c
         ClusterRole system:controller:ttl-controller ab65e5b23bd89d3a
         ClusterRole system:controller:validatingadmissionpolicy-status-controller ca6a22fa4e2da90d
@@ -60,10 +64,10 @@ enum BootstrapRoles {
         ClusterRole system:kube-aggregator 40e86c073df0daaa
         ClusterRole system:kube-controller-manager f2e0460ca5862138
         ClusterRole system:kube-dns 2b9bcd97056d8b36
-        ClusterRole system:kube-scheduler 085a6b03240f148e
+        ClusterRole system:kube-scheduler 4971ed705128f610
         ClusterRole system:kubelet-api-admin 9ad01de42496c67b
         ClusterRole system:monitoring f152e5fbcaca6297
-        ClusterRole system:node 289a8b4ded37a35c
+        ClusterRole system:node 1a71da3360e1c8eb
         ClusterRole system:node-bootstrapper dec4b3a491ddcced
         ClusterRole system:node-problem-detector f3e70f77533007fb
         ClusterRole system:node-proxier 41b4e505f8259259
@@ -74,6 +78,7 @@ enum BootstrapRoles {
         ClusterRole view cc53f7924e19fc58
         ClusterRoleBinding cluster-admin f1396851f22e9e9f
         ClusterRoleBinding system:basic-user aefc251038562396
+        ClusterRoleBinding system:cluster-trust-bundle-discovery 66598758ae7a0691
         ClusterRoleBinding system:controller:attachdetach-controller 68834aabc90511bb
         ClusterRoleBinding system:controller:certificate-controller 3a320d4e88a3ff8f
         ClusterRoleBinding system:controller:clusterrole-aggregation-controller a05e1ec8da0da903
@@ -90,11 +95,13 @@ enum BootstrapRoles {
         ClusterRoleBinding system:controller:generic-garbage-collector 132a3d6e2754ba37
         ClusterRoleBinding system:controller:horizontal-pod-autoscaler 84b7bf2371bec4a1
         ClusterRoleBinding system:controller:job-controller 9e71836d42cc224f
+        ClusterRoleBinding system:controller:kube-apiserver-serving-clustertrustbundle-publisher 02b194d8794b7fdd
         ClusterRoleBinding system:controller:legacy-service-account-token-cleaner 57f7edac63f0c097
         ClusterRoleBinding system:controller:namespace-controller a4e33d6f29ebd137
         ClusterRoleBinding system:controller:node-controller 3a01573147dca6e7
         ClusterRoleBinding system:controller:persistent-volume-binder 3dec3c1858403aab
         ClusterRoleBinding system:controller:pod-garbage-collector 295960ff5d91a257
+        ClusterRoleBinding system:controller:podcertificaterequestcleaner f5b64670105899f7
         ClusterRoleBinding system:controller:pv-protection-controller 6b5c78172b7d5227
         ClusterRoleBinding system:controller:pvc-protection-controller 09b9e3939747a619
         ClusterRoleBinding system:controller:replicaset-controller f8c0c3632546ed57
@@ -108,6 +115,7 @@ enum BootstrapRoles {
         ClusterRoleBinding system:controller:service-cidrs-controller 0ea5e98f5427f14f
         ClusterRoleBinding system:controller:service-controller 7b4e7340c6bc8027
         ClusterRoleBinding system:controller:statefulset-controller 6118d3dfcd2ed6b7
+        ClusterRoleBinding system:controller:storage-version-migrator-controller 3adb90585c0add57
         ClusterRoleBinding system:controller:ttl-after-finished-controller 364f57501bb593d7
         ClusterRoleBinding system:controller:ttl-controller ed0f36bf6ea94c97
         ClusterRoleBinding system:controller:validatingadmissionpolicy-status-controller 78a489d01e4babe5

@@ -57,4 +57,13 @@ struct EvictionTests {
             #expect(budget["status.conditions.0.reason"] == "InsufficientPods")
         }
     }
+
+    @Test func aBudgetWithTooManyPendingEvictionsIsNamedAsTheCause() async throws {
+        let pods = (0...2000).map { #""p\#($0)":"2026-01-01T00:00:00Z""# }.joined(separator: ",")
+        try await Self.run(status: #"{"observedGeneration":1,"disruptedPods":{\#(pods)}}"#) { server in
+            let answer = try await Self.evict(server)
+            #expect(answer.status == 403)
+            #expect(answer["details.causes.0.reason"] == "DisruptionBudget")
+        }
+    }
 }

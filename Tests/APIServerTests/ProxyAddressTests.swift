@@ -88,7 +88,7 @@ struct ProxyAddressTests {
                 try await server.make(Self.core + "/endpoints", body)
                 let answer = try await server.send("GET", Self.core + "/services/http:\(name):/proxy/")
                 #expect(answer.status == 503)
-                #expect(answer["message"] == .string(#"no endpoints available for service "http:\#(name):""#))
+                #expect(answer["message"] == .string(#"no endpoints available for service "\#(name)""#))
             }
         }
     }

@@ -55,7 +55,7 @@ struct RoleTests {
                 let words = line.split(separator: " ").map(String.init)
                 expected["\(words[0]) \(words[1])"] = words[2]
             }
-            #expect(expected.count == 134)
+            #expect(expected.count == 142)
             var found: Set<String> = []
             for (plural, kind) in [
                 ("clusterroles", "ClusterRole"), ("clusterrolebindings", "ClusterRoleBinding"), ("roles", "Role"),

@@ -70,7 +70,7 @@ struct ServerHealthTests {
             #expect(!indicators.contains("nothing"))
             let status = try await server.send("GET", "/statusz").text
             #expect(status.contains("Paths: /flagz /healthz /livez /metrics /readyz /statusz /version\n"))
-            #expect(try await server.send("GET", "/version")["minCompatibilityMinor"] == "35")
+            #expect(try await server.send("GET", "/version")["minCompatibilityMinor"] == "36")
         }
     }
 

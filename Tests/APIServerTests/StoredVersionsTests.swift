@@ -26,6 +26,27 @@ struct StoredVersionsTests {
         return ObjectEnvelope(apiVersion: version, kind: schema.shortName, raw: raw).bytes()
     }
 
+    /// Kubernetes 1.37, and Martlet while it served 1.36, store these kinds in their beta versions.
+    @Test(arguments: [
+        ("clustertrustbundles", CertificatesV1beta1.ClusterTrustBundle.schema, #"{"trustBundle":"a"}"#),
+        ("devicetaintrules", ResourceV1beta2.DeviceTaintRule.schema, #"{"taint":{"key":"k","effect":"None"}}"#),
+        (
+            "storageversionmigrations", StorageMigrationV1beta1.StorageVersionMigration.schema,
+            #"{"resource":{"group":"apps","resource":"deployments"}}"#
+        ),
+    ])
+    func aKindThatHasBecomeStableIsReadAsV1(resource: String, beta: MessageSchema, spec: String) async throws {
+        let group = try #require(beta.group)
+        let version = try #require(beta.version)
+        let object = #"{"metadata":{"name":"old","uid":"1"},"spec":\#(spec)}"#
+        try await self.put("\(resource)/old", self.stored(beta, as: "\(group)/\(version)", object))
+        try await TestServer.run(store: self.store) { server in
+            let found = try await server.send("GET", "/apis/\(group)/v1/\(resource)/old")
+            #expect(found["apiVersion"]?.string == "\(group)/v1")
+            #expect(found["spec"]?.text == spec)
+        }
+    }
+
     @Test func clientsGetTheServedVersion() async throws {
         let level = """
             {"metadata":{"name":"old","annotations":{"flowcontrol.k8s.io/v1beta3-preserve-zero-concurrency-shares":""}},

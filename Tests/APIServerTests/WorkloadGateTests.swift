@@ -4,11 +4,11 @@ import Testing
 
 @testable import APIServer
 
-/// The fields of workloads that Kubernetes 1.36 keeps behind feature gates.
+/// The fields of workloads whose feature gates can be switched off.
 struct WorkloadGateTests {
     @Test(arguments: [false, true]) func minReplicasMayBeZeroBehindItsGate(isOn: Bool) async throws {
         try await TestServer.run {
-            $0.features = FeatureGates(isOn ? [.hpaScaleToZero] : [])
+            $0.features = FeatureGates(without: isOn ? [] : [.hpaScaleToZero])
         } _: { server in
             let autoscaler = """
                 {"metadata":{"name":"a"},
@@ -26,7 +26,7 @@ struct WorkloadGateTests {
 
     @Test(arguments: [false, true]) func maxUnavailableIsKeptBehindItsGate(isOn: Bool) async throws {
         try await TestServer.run {
-            $0.features = FeatureGates(isOn ? [.maxUnavailableStatefulSet] : [])
+            $0.features = FeatureGates(without: isOn ? [] : [.maxUnavailableStatefulSet])
         } _: { server in
             var answers: [String] = []
             for value in ["null", "3", "0", #""101%""#] {

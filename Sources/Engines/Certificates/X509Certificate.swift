@@ -64,6 +64,10 @@ package final class X509Certificate: Sendable {
     package var organizations: [String] { self.subject.organizations }
     package var dnsNames: [String] { self.extensions.names.dnsNames }
     package var ipAddresses: [String] { self.extensions.names.ipAddresses.map(\.description) }
+    /// The alternative names that are marked as email addresses, but do not have that form.
+    package var malformedEmailAddresses: [String] {
+        self.extensions.names.emailAddresses.filter { EmailAddress($0) == nil }
+    }
     /// True if the basic constraints make it a CA.
     package var isAuthority: Bool { self.extensions.isAuthority == true }
     /// The first moment of validity, clamped to the range of `Instant`.

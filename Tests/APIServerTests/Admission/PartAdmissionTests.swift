@@ -201,7 +201,7 @@ struct PartAdmissionTests {
             let bound =
                 #""boundObjectRef":{"apiVersion":"v1","kind":"Pod","name":"mine","uid":"\#(try await uid("mine"))"}"#
             let forVault = #"{"spec":{"audiences":["vault"],\#(bound)}}"#
-            #expect(try await ask("serviceaccounts/bot/token", forVault).text.contains("not found in pod spec volume"))
+            #expect(try await ask("serviceaccounts/bot/token", forVault).text.contains("tokens for audience"))
             try await server.grant("system:node:mine", verb: "request-serviceaccounts-token-audience", on: "vault")
             try await eventually { try await ask("serviceaccounts/bot/token", forVault).status == 201 }
             #expect(try await TestServer.send(node, "GET", Self.core + "serviceaccounts/bot").status == 200)

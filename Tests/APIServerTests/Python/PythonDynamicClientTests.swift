@@ -79,7 +79,7 @@ struct PythonDynamicClientTests {
         """##
 
     private static let builtInAnswers = ##"""
-        version 1 36
+        version 1 37
         found v1 configmaps True ['create', 'delete', 'deletecollection', 'get', 'list', 'patch', 'update', 'watch']
         parts ['scale', 'status']
         search ['events.k8s.io/v1', 'v1']

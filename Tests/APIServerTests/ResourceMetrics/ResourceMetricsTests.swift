@@ -116,6 +116,19 @@ struct ResourceMetricsTests {
         }
     }
 
+    @Test(arguments: ["v1", "v1beta1"]) func eachVersionHasTheUsage(version: String) async throws {
+        try await Self.run { server in
+            let root = "/apis/metrics.k8s.io/\(version)"
+            let node = try await server.send("GET", root + "/nodes/n")
+            #expect(node["apiVersion"]?.string == "metrics.k8s.io/\(version)")
+            #expect(node["usage.memory"] == "2Gi")
+            let pods = try await server.send("GET", root + "/pods")
+            #expect(pods["apiVersion"]?.string == "metrics.k8s.io/\(version)")
+            #expect(Self.names(pods) == ["idle", "web", "db"])
+            #expect(pods["items.0.containers.0.usage.memory"] != nil)
+        }
+    }
+
     /// Helm refuses a chart whose objects exist already.
     @Test func aServerOfTheAdministratorsTakesOver() async throws {
         try await Self.run { server in

@@ -43,4 +43,34 @@ struct FileGrantsTests {
         #expect(!allows(.controllers, reading("\(layout.pki)/ca.key")))
         #expect(!allows(.controllers, PrivilegedHelper.Request(.replace, layout.otherMembers.path)))
     }
+
+    @Test func theAPIServerMayReadItsAdmissionManifests() throws {
+        let fixture = try BackupFixture()
+        defer { withExtendedLifetime(fixture) {} }
+        var options = try fixture.options()
+        let root = fixture.root
+        let directory = "\(root)/policies"
+        let configuration = """
+            apiVersion: apiserver.config.k8s.io/v1
+            kind: AdmissionConfiguration
+            plugins:
+            - name: ValidatingAdmissionPolicy
+              configuration:
+                apiVersion: apiserver.config.k8s.io/v1
+                kind: ValidatingAdmissionPolicyConfiguration
+                staticManifestsDir: \(directory)
+            """
+        try Files.makeDirectories(directory)
+        try Files.makeDirectories(ClusterLayout(options).pki)
+        func allows(_ path: String, configuredIn file: String = "\(root)/admission.yaml") throws -> Bool {
+            try Files.write(Array(configuration.utf8), to: file)
+            options.apiServer.admission.configFile = file
+            var grants = FileGrants(options, role: .api)
+            return grants.allows(PrivilegedHelper.Request(.open, path))
+        }
+        #expect(try allows(directory))
+        #expect(try allows("\(directory)/new.yaml"))
+        for name in ["a.key", "../other.yaml", "below/a.yaml"] { #expect(try !allows("\(directory)/\(name)")) }
+        #expect(try !allows(directory, configuredIn: ClusterLayout(options).pki + "/own.yaml"))
+    }
 }

@@ -52,7 +52,7 @@ package struct APIServerSection: SettingsSection {
     @Setting("Limit on in-flight writes.", rule: .within(0...Int(Int32.max))) var maxMutatingRequestsInflight = 200
     @Setting("Time to keep serving, with /readyz failing, after being told to stop.", flag: "shutdown-delay-duration")
     var shutdownDelay = Duration.zero
-    var admission = AdmissionSection()
+    package var admission = AdmissionSection()
     var audit = AuditSection()
     package var authentication = AuthenticationSection()
     var oidc = OIDCSection()
@@ -147,7 +147,7 @@ package struct AdmissionSection: SettingsSection {
     @Setting("Admission plugins not to run.", flag: .direct("disable-admission-plugins"), traits: .repeatable)
     var disable: Set<String> = []
     @Setting(
-        "The configuration of PodSecurity and EventRateLimit, a file of kind AdmissionConfiguration.",
+        "The configuration of admission plugins, a file of kind AdmissionConfiguration.",
         flag: .direct("admission-control-config-file"),
         traits: .file
     )
@@ -169,12 +169,29 @@ package struct AdmissionSection: SettingsSection {
             self.enable
         )
         configuration.disabledAdmissionPlugins = self.disable
-        // Relative paths in the file start at its directory.
-        let directory = self.configFile.flatMap { path in path.lastIndex(of: "/").map { String(path[...$0]) } } ?? ""
-        let file = try self.$configFile.read { yaml in
-            try AdmissionConfiguration(yaml: yaml) { try RequiredFile.read($0.hasPrefix("/") ? $0 : directory + $0) }
+        configuration.admission = try self.read()
+        do {
+            try configuration.admission.checkManifests(features: configuration.features)
+        } catch {
+            throw self.$configFile.error("cannot be used: \("\(error)")")
         }
-        configuration.admission = file ?? AdmissionConfiguration()
+    }
+
+    /// Reads the configuration, and throws an error that names the setting if it cannot be used.
+    /// - Parameter willRead: is called with the path of each file, and throws if that file must not count.
+    package func read(willRead: (String) throws -> Void = { _ in }) throws -> AdmissionConfiguration {
+        guard let path = self.configFile else { return AdmissionConfiguration() }
+        try willRead(path)
+        // Relative paths in the file start at its directory.
+        let directory = path.lastIndex(of: "/").map { String(path[...$0]) } ?? ""
+        let file = try self.$configFile.read { yaml in
+            try AdmissionConfiguration(yaml: yaml) { name in
+                let path = name.hasPrefix("/") ? name : directory + name
+                try willRead(path)
+                return try RequiredFile.read(path)
+            }
+        }
+        return file ?? AdmissionConfiguration()
     }
 }
 

@@ -22,6 +22,8 @@ struct FileGrants {
     private var records: [String]
     /// The files that the settings name, and those that these have named when the process asked for them.
     private var configurations: [String]
+    /// The directories with webhooks and policies, which may be listed, and whose manifests may be read.
+    private var admissionManifests: [String] = []
     /// The directories that may be made.
     private var directories: [String]
     private let log: String
@@ -54,6 +56,15 @@ struct FileGrants {
         self.records += [layout.otherMembers.path, SpareKeys(directory: layout.pki).file.path]
         self.auditLog = options.auditLogPath
         if let auditLog { self.directories.append(Files.parent(auditLog)) }
+        self.admissionManifests = self.manifestDirectories(of: options.apiServer.admission)
+    }
+
+    /// Returns none if the configuration is invalid, which the process reports itself.
+    private func manifestDirectories(of admission: AdmissionSection) -> [String] {
+        let configuration = try? admission.read { path in
+            if self.isWritableByProcess(path) { throw ConfigurationError(description: "\(path) is not trusted") }
+        }
+        return configuration?.manifestDirectories.values.filter { !self.isWritableByProcess($0) } ?? []
     }
 
     /// True if a request about a file is to be granted.
@@ -76,7 +87,12 @@ struct FileGrants {
     }
 
     private mutating func allowsReading(_ path: String) -> Bool {
-        self.isInTree(path) || self.records.contains(path) || self.notes.contains(path) || self.isConfigured(path)
+        self.isInTree(path) || self.records.contains(path) || self.notes.contains(path)
+            || self.isOfAdmissionManifests(path) || self.isConfigured(path)
+    }
+
+    private func isOfAdmissionManifests(_ path: String) -> Bool {
+        self.admissionManifests.contains { $0 == path || ($0 == Files.parent(path) && ManifestFiles.isManifest(path)) }
     }
 
     private func isInTree(_ path: String) -> Bool {

@@ -1,8 +1,9 @@
+internal import Core
 internal import Documents
-internal import KubernetesAPI
+package import KubernetesAPI
 
-/// An `AdmissionConfiguration` file (`apiserver.config.k8s.io/v1`). Of this server's plugins, `PodSecurity` and
-/// `EventRateLimit` are configurable.
+/// An `AdmissionConfiguration` file (`apiserver.config.k8s.io/v1`). Of this server's plugins, `PodSecurity`,
+/// `EventRateLimit` and those for webhooks and policies are configurable.
 package struct AdmissionConfiguration: Hashable, Sendable {
     private static let versions: Set = ["apiserver.config.k8s.io/v1", "apiserver.k8s.io/v1alpha1"]
     private static let podSecurityVersions = Set(
@@ -15,6 +16,8 @@ package struct AdmissionConfiguration: Hashable, Sendable {
     private(set) var podSecurityExemptions = PodSecurityExemptions()
     /// The limits of `EventRateLimit`.
     private(set) var eventLimits: [EventLimit] = []
+    /// The `staticManifestsDir` of each plugin that has one.
+    package private(set) var manifestDirectories: [ManifestPlugin: String] = [:]
 
     /// Creates a configuration that configures no plugin.
     package init() {}
@@ -49,9 +52,24 @@ package struct AdmissionConfiguration: Hashable, Sendable {
                 }
                 self.eventLimits = try root["limits"].entries.map(EventLimit.init)
             case let name:
-                throw plugin["name"].error("admission plugin \(GoSyntax.quoted(name)) takes no configuration")
+                guard let known = ManifestPlugin(rawValue: name) else {
+                    throw plugin["name"].error("admission plugin \(GoSyntax.quoted(name)) takes no configuration")
+                }
+                let versions = ManifestPlugin.configurationVersions
+                let root = try Self.root(
+                    of: plugin,
+                    kind: known.configurationKind,
+                    versions: versions,
+                    readFile: readFile
+                )
+                self.manifestDirectories[known] = try root.flatMap(known.directory)
             }
         }
+    }
+
+    /// Throws a `ConfigurationError` if a server could not start with what is in `manifestDirectories` now.
+    package func checkManifests(features: FeatureGates) throws {
+        try AdmissionManifests(self, features: features, clock: SystemWallClock()).load()
     }
 
     /// Returns a plugin's configuration, either inline in its entry or from the file it names; nil if it has none.

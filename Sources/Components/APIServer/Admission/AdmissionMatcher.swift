@@ -2,14 +2,10 @@ internal import KubernetesAPI
 
 /// Decides whether a webhook or policy applies to a write, and in which API version it sees the object.
 struct AdmissionMatcher: Sendable {
-    private static let ownGroup = "admissionregistration.k8s.io"
-
     let stored: StoredObjects
 
     /// Returns the resource in the version that the rules name; nil if the write does not match.
     func match(_ criteria: AdmissionCriteria, _ attributes: AdmissionAttributes) async throws -> ResourceDefinition? {
-        // A webhook or policy must never be able to block its own removal.
-        guard attributes.definition.group != Self.ownGroup else { return nil }
         guard
             self.definition(
                 matching: criteria.excluded,

@@ -11,8 +11,8 @@ package struct AdmissionPlugins {
         "ExtendedResourceToleration", "DefaultStorageClass", "StorageObjectInUseProtection", "PodGroupProtection",
         "OwnerReferencesPermissionEnforcement", "PersistentVolumeClaimResize", "RuntimeClass",
         "CertificateApproval", "CertificateSigning", "ClusterTrustBundleAttest", "CertificateSubjectRestriction",
-        "DefaultIngressClass", "DenyServiceExternalIPs", "PodTopologyLabels", "PodGroupWorkloadExists",
-        "NodeDeclaredFeatureValidator", "JobValidation", "PodResizeValidator", "MutatingAdmissionPolicy",
+        "DefaultIngressClass", "DenyServiceExternalIPs", "PodTopologyLabels",
+        "NodeDeclaredFeatureValidator", "PodResizeValidator", "MutatingAdmissionPolicy",
         "MutatingAdmissionWebhook", "ValidatingAdmissionPolicy", "ValidatingAdmissionWebhook", "ResourceQuota",
         "AlwaysDeny",
     ]
@@ -23,7 +23,7 @@ package struct AdmissionPlugins {
         "ClusterTrustBundleAttest", "CertificateSubjectRestriction", "DefaultIngressClass",
         "MutatingAdmissionPolicy", "MutatingAdmissionWebhook", "ValidatingAdmissionPolicy",
         "ValidatingAdmissionWebhook", "ResourceQuota", "PodGroupProtection", "PodTopologyLabels",
-        "PodGroupWorkloadExists", "NodeDeclaredFeatureValidator", "JobValidation", "PodResizeValidator",
+        "NodeDeclaredFeatureValidator", "PodResizeValidator",
     ]
 
     private var steps: [String: any AdmissionStep] = [:]

@@ -16,7 +16,8 @@ enum ObjectRules {
         let place = errors.firstIndex { !$0.field.description.hasPrefix("metadata") } ?? errors.endIndex
         errors.insert(contentsOf: SigningRequestContent.requestErrors(object), at: place)
         errors += Validation.versionErrors(object, from: nil, served: call.definition)
-        errors += TrustBundleContent.errors(object)
+        errors += TrustBundleContent.errors(object) + PodCertificateContent.requestErrors(object)
+        errors += ReservedAdmissionName.errors(object, call.definition)
         try Self.refuse(object, of: call.codec.definition, for: errors)
     }
 

@@ -110,12 +110,18 @@ final class ResourceCall: Sendable {
     /// Checks a precondition on a field of the metadata, unless `wanted` is empty.
     func require(_ field: String, _ wanted: String, stored: String) throws(StatusError) {
         guard !wanted.isEmpty, wanted != stored else { return }
+        throw self.storageConflict(
+            "Precondition failed: \(field) in precondition: \(wanted), \(field) in object meta: \(stored)"
+        )
+    }
+
+    /// Returns the error for a stored object that is not as the request expects.
+    func storageConflict(_ cause: String) -> StatusError {
         let key = String(decoding: self.codec.keys.key(namespace: self.namespace, name: self.name), as: UTF8.self)
-        throw .conflict(
+        return .conflict(
             self.groupResource,
             self.name,
-            "StorageError: invalid object, Code: 4, Key: \(key), ResourceVersion: 0, AdditionalErrorMsg: "
-                + "Precondition failed: \(field) in precondition: \(wanted), \(field) in object meta: \(stored)"
+            "StorageError: invalid object, Code: 4, Key: \(key), ResourceVersion: 0, AdditionalErrorMsg: \(cause)"
         )
     }
 }

@@ -4,6 +4,11 @@ internal import KubernetesAPI
 struct WriteWarnings: AdmissionStep {
     func validate(_ attributes: inout AdmissionAttributes) async throws {
         guard attributes.operation == .create || attributes.operation == .update else { return }
+        guard attributes.subresource.isEmpty else { return }
+        if let warning = ReservedAdmissionName.warning(attributes.name, attributes.definition) {
+            attributes.notes.warn(warning)
+        }
+        IneffectiveRules.warnings(of: attributes.object).forEach(attributes.notes.warn)
         if let account = attributes.object(as: CoreV1.ServiceAccount.self) {
             let annotation = MountableSecrets.annotation
             let old = attributes.old(as: CoreV1.ServiceAccount.self)

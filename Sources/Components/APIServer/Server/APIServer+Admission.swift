@@ -70,6 +70,7 @@ extension APIServer {
             SigningRequester(clock: configuration.clock), WriteWarnings(), DeviceTaintTime(clock: configuration.clock),
             ClaimPermissions(stored: stored, authorizer: access.authorizer, features: configuration.features),
             ParameterPermission(stored: stored, authorizer: access.authorizer),
+            PodCertificateSigning(permission: signers, clock: configuration.clock),
         ]
         if let key = configuration.serviceAccountKey {
             system.append(

@@ -117,7 +117,7 @@ extension APIServer {
         package var loopHealth: @Sendable () -> [LoopHealth] = { [] }
         /// Interval at which the server's bootstrap objects are reconciled with the store.
         package var ownObjectsInterval = Duration.seconds(10)
-        /// Feature gates enabled beyond the defaults of Kubernetes 1.36.
+        /// Feature gates enabled beyond the defaults of Kubernetes 1.37.
         package var features = FeatureGates()
         /// The limits on the history of objects; by default none is kept.
         package var history = HistoryRetention(duration: .zero)

@@ -1,3 +1,4 @@
+internal import Blocking
 internal import Core
 internal import KubernetesAPI
 package import Logging
@@ -98,6 +99,11 @@ package final class APIServer: Sendable {
             // first request is decided on.
             group.addPart("access control") { await self.access.run() }
             self.follow(parts.files, in: &group)
+            // A webhook that is down must not keep the server from starting, so the bootstrap has not passed these.
+            if !parts.manifests.directories.isEmpty {
+                try await BlockingWork.run { try parts.manifests.load() }
+                group.addPart("admission manifests") { await parts.manifests.run(logger: self.logger) }
+            }
             if let webhooks = parts.webhooks { group.addPart("admission webhooks") { await webhooks.run() } }
             if let policies = parts.policies { group.addPart("admission policies") { await policies.run() } }
             if let flow = parts.flow { group.addPart("flow control") { await flow.run() } }

@@ -123,19 +123,21 @@ struct Access: Sendable {
         nodes: NodeAuthorizer?,
         servers: RemoteServers
     ) throws -> AuthorizerChain {
-        var chain = AuthorizerChain(authorizers: [ComponentAuthorizer()])
+        var chain = AuthorizerChain()
+        chain.append(ComponentAuthorizer(), named: "components")
         var webhooks = webhooks[...]
         for mode in modes {
+            let name = mode.lowercased()
             switch mode {
-            case "AlwaysAllow": chain.authorizers.append(FixedAuthorizer(isAllowing: true))
-            case "AlwaysDeny": chain.authorizers.append(FixedAuthorizer(isAllowing: false))
-            case "Node": if let nodes { chain.authorizers.append(nodes) }
-            case "RBAC": if let roles { chain.authorizers.append(roles) }
+            case "AlwaysAllow": chain.append(FixedAuthorizer(isAllowing: true), named: name)
+            case "AlwaysDeny": chain.append(FixedAuthorizer(isAllowing: false), named: name)
+            case "Node": if let nodes { chain.append(nodes, named: name) }
+            case "RBAC": if let roles { chain.append(roles, named: name) }
             case "Webhook":
                 guard let webhook = webhooks.popFirst() else {
                     throw StatusError.internalError("authorization-mode Webhook needs a webhook configuration")
                 }
-                chain.authorizers.append(try WebhookAuthorizer(webhook, servers))
+                chain.append(try WebhookAuthorizer(webhook, servers), named: webhook.name.nonEmpty ?? "default")
             default: throw StatusError.internalError("\"\(mode)\" is not a valid mode")
             }
         }

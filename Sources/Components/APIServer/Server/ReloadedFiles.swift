@@ -11,10 +11,13 @@ struct ReloadedFiles: Sendable {
     var authorization: ReloadedFile?
     /// The EncryptionConfiguration file, which `EncryptionAtRest` reloads itself.
     var encryption: ReloadedFile?
+    /// The directories of webhooks and policies, which reload themselves too.
+    let manifests: AdmissionManifests
 
     /// - Throws: when one of the files can not be read.
-    init(_ configuration: APIServer.Configuration, encryption: ReloadedFile?) throws {
+    init(_ configuration: APIServer.Configuration, encryption: ReloadedFile?, manifests: AdmissionManifests) throws {
         self.encryption = encryption
+        self.manifests = manifests
         let clock = configuration.clock
         // If a file was read earlier, that text is what the server started with.
         func follow(_ path: String?, _ text: String? = nil) throws -> ReloadedFile? {
@@ -33,33 +36,64 @@ struct ReloadedFiles: Sendable {
         // Kubernetes counts the first reading of this one, too.
         Self.write(self.authorization, name: "authorization", initial: 1, to: &writer)
         Self.write(self.encryption, name: "encryption", initial: 0, to: &writer)
+        let directories = self.manifests.directories.map { plugin, file in
+            let label = MetricsWriter.label("plugin", plugin.rawValue)
+            return Series(labels: [label], hash: ManifestFiles(file.text).hash, tally: file.tally)
+        }
+        Self.write(directories, name: "manifest_admission", initial: 1, to: &writer)
+    }
+
+    /// The metrics of one file or directory.
+    private struct Series {
+        /// The labels that tell it from others with the same metrics.
+        var labels: [String] = []
+        var hash: String
+        var tally: ReloadedFile.Tally
+
+        func labels(_ name: String, _ value: String) -> String {
+            let identity = MetricsWriter.label("apiserver_id_hash", ServerIdentity.hash)
+            return ([identity] + self.labels + [MetricsWriter.label(name, value)]).sorted().joined(separator: ",")
+        }
     }
 
     private static func write(_ file: ReloadedFile?, name: String, initial: Int, to writer: inout MetricsWriter) {
         guard let file else { return }
-        let prefix = "apiserver_\(name)_config_controller_automatic_"
-        let identity = MetricsWriter.label("apiserver_id_hash", ServerIdentity.hash)
-        func labels(_ status: String) -> String { identity + "," + MetricsWriter.label("status", status) }
+        Self.write(
+            [Series(hash: HashText.sha256(file.text), tally: file.tally)],
+            name: name,
+            initial: initial,
+            to: &writer
+        )
+    }
+
+    private static func write(_ all: [Series], name: String, initial: Int, to writer: inout MetricsWriter) {
+        guard !all.isEmpty else { return }
+        let prefix = "apiserver_\(name)_config_controller_"
+        var counts: [(String, Int)] = []
+        var times: [(String, Double)] = []
+        for series in all {
+            let tally = series.tally
+            for (status, count, time) in [
+                ("success", tally.successes + initial, tally.lastSuccess),
+                ("failure", tally.failures, tally.lastFailure),
+            ] {
+                let labels = series.labels("status", status)
+                if count > 0 { counts.append((labels, count)) }
+                if let time { times.append((labels, Double(time.nanosecondsSinceEpoch) / 1e9)) }
+            }
+        }
         writer.add(
-            "apiserver_\(name)_config_controller_last_config_info",
+            prefix + "last_config_info",
             .gauge,
             "Digest of the file that is in force.",
-            [(identity + "," + MetricsWriter.label("hash", file.hash), 1)]
+            all.map { ($0.labels("hash", $0.hash), 1) }
         )
-        let tally = file.tally
-        let counts = [("success", tally.successes + initial), ("failure", tally.failures)].filter { $0.1 > 0 }
+        writer.add(prefix + "automatic_reloads_total", .counter, "Automatic reloads of the file, by status.", counts)
         writer.add(
-            prefix + "reloads_total",
-            .counter,
-            "Automatic reloads of the file, by status.",
-            counts.map { (labels($0.0), $0.1) }
-        )
-        let times = [("success", tally.lastSuccess), ("failure", tally.lastFailure)]
-        writer.add(
-            prefix + "reload_last_timestamp_seconds",
+            prefix + "automatic_reload_last_timestamp_seconds",
             .gauge,
             "Time of the last reload, in Unix seconds, by status.",
-            times.compactMap { status, time in time.map { (labels(status), Double($0.nanosecondsSinceEpoch) / 1e9) } }
+            times
         )
     }
 }

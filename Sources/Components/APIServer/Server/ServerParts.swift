@@ -18,6 +18,7 @@ final class ServerParts: Sendable {
     let allocation: ServiceAllocation
     let access: Access
     let files: ReloadedFiles
+    let manifests: AdmissionManifests
     let webhooks: AdmissionWebhooks?
     let policies: AdmissionPolicies?
     let service: ResourceService
@@ -60,10 +61,24 @@ final class ServerParts: Sendable {
             servers: servers,
             metrics: registry
         )
-        self.files = try ReloadedFiles(configuration, encryption: self.encryption?.file)
+        let manifests = try AdmissionManifests(configuration.admission, features: configuration.features, clock: clock)
+        self.manifests = manifests
+        self.files = try ReloadedFiles(configuration, encryption: self.encryption?.file, manifests: manifests)
         let authorizer = self.access.authorizer
-        self.webhooks = AdmissionWebhooks(stored, caches, authorizer: authorizer, makeUID: Self.makeUID)
-        self.policies = AdmissionPolicies(stored, caches, authorizer: authorizer, metrics: registry)
+        self.webhooks = AdmissionWebhooks(
+            stored,
+            caches,
+            manifests: manifests,
+            authorizer: authorizer,
+            makeUID: Self.makeUID
+        )
+        self.policies = AdmissionPolicies(
+            stored,
+            caches,
+            manifests: manifests,
+            authorizer: authorizer,
+            metrics: registry
+        )
         let admission = try APIServer.admission(
             configuration,
             stored: stored,

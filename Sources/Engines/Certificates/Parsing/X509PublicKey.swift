@@ -21,6 +21,11 @@ package struct X509PublicKey: Sendable {
     package let der: ArraySlice<UInt8>
     let kind: Kind
 
+    /// True for an RSA or Ed25519 key, and for one on P-256, P-384 or P-521.
+    package var canVerify: Bool { if case .other = self.kind { false } else { true } }
+    /// The size of the modulus; nil unless it is an RSA key.
+    package var rsaBits: Int? { if case .rsa(let bits) = self.kind { bits } else { nil } }
+
     init(_ node: ASN1Node) throws(CertificateError) {
         var fields = DERFields(of: node, named: "public key")
         let algorithm = try AlgorithmIdentifier(from: &fields)

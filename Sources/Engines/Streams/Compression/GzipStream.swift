@@ -59,6 +59,13 @@ package struct GzipStream: ~Copyable {
         _ = self.step(into: &output) { deflateParams($0, level, Z_DEFAULT_STRATEGY) }
     }
 
+    /// Returns the output that lets a reader decompress all bytes so far, without waiting for more.
+    package mutating func flush() -> ByteBuffer {
+        var output = ByteBuffer()
+        self.deflate(ByteBuffer(), into: &output, flush: Z_SYNC_FLUSH)
+        return output
+    }
+
     /// Ends the stream and returns the remaining output.
     package consuming func finish() -> ByteBuffer {
         var output = ByteBuffer()

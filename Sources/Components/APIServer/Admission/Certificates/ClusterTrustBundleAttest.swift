@@ -6,11 +6,11 @@ struct ClusterTrustBundleAttest: AdmissionStep {
 
     func validate(_ attributes: inout AdmissionAttributes) async throws {
         guard attributes.operation == .create || attributes.operation == .update,
-            let bundle = attributes.object.as(CertificatesV1beta1.ClusterTrustBundle.self),
+            let bundle = attributes.object.as(CertificatesV1.ClusterTrustBundle.self),
             !bundle.spec.signerName.isEmpty
         else { return }
         // The garbage collector attests nothing. Labels count: pods select bundles by them.
-        if let old = attributes.old?.as(CertificatesV1beta1.ClusterTrustBundle.self), old.spec == bundle.spec,
+        if let old = attributes.old?.as(CertificatesV1.ClusterTrustBundle.self), old.spec == bundle.spec,
             old.metadata.labels == bundle.metadata.labels, old.metadata.annotations == bundle.metadata.annotations
         {
             return

@@ -7,7 +7,7 @@ enum TrustBundleContent {
 
     /// The validation errors of a bundle's `spec.trustBundle`; none for other kinds.
     static func errors(_ object: Message) -> [FieldError] {
-        guard let text = object.as(CertificatesV1beta1.ClusterTrustBundle.self)?.spec.trustBundle else { return [] }
+        guard let text = object.as(CertificatesV1.ClusterTrustBundle.self)?.spec.trustBundle else { return [] }
         guard text.utf8.count <= Self.bytesMax else { return [.tooLong("spec.trustBundle", max: Self.bytesMax)] }
         var problems: [String] = []
         var places: [[UInt8]: [Int]] = [:]

@@ -19,13 +19,13 @@ struct DeviceTaintTime: AdmissionStep {
                     return device
                 }
             }
-        } else if let taint = attributes.object(as: ResourceV1beta2.DeviceTaintRule.self)?.spec.taint {
-            let old = attributes.old(as: ResourceV1beta2.DeviceTaintRule.self)?.spec.taint
+        } else if let taint = attributes.object(as: ResourceV1.DeviceTaintRule.self)?.spec.taint {
+            let old = attributes.old(as: ResourceV1.DeviceTaintRule.self)?.spec.taint
             // A rule that was tried out with the effect None starts anew when it gets a real one.
             guard taint.timeAdded == nil || (taint.effect != old?.effect && taint.timeAdded == old?.timeAdded) else {
                 return
             }
-            attributes.edit(ResourceV1beta2.DeviceTaintRule.self) {
+            attributes.edit(ResourceV1.DeviceTaintRule.self) {
                 $0.spec.taint.timeAdded = MetaV1.Time(self.clock.now())
             }
         }

@@ -17,8 +17,7 @@ struct NodeAudiences {
         question.name = attributes.name
         guard try await self.authorizer.decide(question).isAllowed else {
             throw attributes.forbidden(
-                "audience \(GoSyntax.quoted(audience)) not found in pod spec volume, \(attributes.user.name) is not "
-                    + "authorized to request tokens for this audience"
+                "\(attributes.user.name) is not authorized to request tokens for audience \(GoSyntax.quoted(audience))"
             )
         }
     }

@@ -46,6 +46,8 @@ struct NodeRestriction: AdmissionStep {
             }
         case GroupResource(group: "certificates.k8s.io", resource: "certificatesigningrequests"):
             try Self.admitSigningRequest(node, attributes)
+        case GroupResource(group: "certificates.k8s.io", resource: "podcertificaterequests"):
+            try await NodePodCertificates(stored: self.stored, authorizer: self.authorizer).check(attributes, of: node)
         default: break
         }
     }

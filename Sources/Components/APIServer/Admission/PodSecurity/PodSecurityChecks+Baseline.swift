@@ -23,6 +23,7 @@ extension PodSecurityChecks {
             ]
         ),
         (32, ["net.ipv4.tcp_rmem", "net.ipv4.tcp_wmem"]),
+        (37, ["net.ipv4.tcp_slow_start_after_idle", "net.ipv4.tcp_notsent_lowat"]),
     ]
     private static let appArmorAnnotation = "container.apparmor.security.beta.kubernetes.io/"
 

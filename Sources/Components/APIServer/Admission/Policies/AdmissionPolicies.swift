@@ -7,9 +7,15 @@ struct AdmissionPolicies: Sendable {
     let validating: ValidatingPolicies
 
     /// Nil when the kinds are not served.
-    init?(_ stored: StoredObjects, _ watchCaches: WatchCaches, authorizer: any Authorizer, metrics: MetricRegistry) {
-        guard let mutating = PolicySet<AdmissionRegistrationV1.MutatingAdmissionPolicy>(stored, watchCaches),
-            let validating = PolicySet<AdmissionRegistrationV1.ValidatingAdmissionPolicy>(stored, watchCaches)
+    init?(
+        _ stored: StoredObjects,
+        _ watchCaches: WatchCaches,
+        manifests: AdmissionManifests,
+        authorizer: any Authorizer,
+        metrics: MetricRegistry
+    ) {
+        guard let mutating = PolicySet(stored, watchCaches, fromFiles: manifests.mutatingPolicies),
+            let validating = PolicySet(stored, watchCaches, fromFiles: manifests.validatingPolicies)
         else { return nil }
         self.mutating = MutatingPolicies(policies: mutating, authorizer: authorizer, metrics: metrics)
         self.validating = ValidatingPolicies(policies: validating, authorizer: authorizer)

@@ -28,16 +28,18 @@ final class PolicySet<Policy: AdmissionPolicy>: Sendable {
 
     private let policies: ObjectMirror<Policy>
     private let bindings: ObjectMirror<Policy.Binding>
+    private let fromFiles: Replaceable<[BoundPolicy<Policy>]>
     let stored: StoredObjects
     /// The compiled policies by their UIDs, each kept until the policy changes.
     private let cache = Mutex<[String: CompiledPolicy<Policy>]>([:])
     private let programs = ProgramCache()
 
     /// Nil when the kinds are not served.
-    init?(_ stored: StoredObjects, _ watchCaches: WatchCaches) {
+    init?(_ stored: StoredObjects, _ watchCaches: WatchCaches, fromFiles: Replaceable<[BoundPolicy<Policy>]>) {
         guard let policies = stored.of(Policy.self), let bindings = stored.of(Policy.Binding.self) else { return nil }
         self.policies = ObjectMirror(policies, watchCaches)
         self.bindings = ObjectMirror(bindings, watchCaches)
+        self.fromFiles = fromFiles
         self.stored = stored
     }
 
@@ -55,19 +57,19 @@ final class PolicySet<Policy: AdmissionPolicy>: Sendable {
         }
     }
 
-    /// Returns what is to be evaluated for a write, ordered by the names of policies, bindings and parameters.
+    /// Returns what is to be evaluated for a write: first the policies from files and then those from the API, each
+    /// ordered by the names of policies, bindings and parameters.
     func invocations(for attributes: AdmissionAttributes) async throws -> [Result<Invocation, Failure>] {
-        let policies = self.policies.all
-        guard !policies.isEmpty else { return [] }
-        let bindings = Dictionary(grouping: self.bindings.all) { $0.spec.policyName }
         var found: [Result<Invocation, Failure>] = []
-        for policy in self.compiled(policies) {
-            guard let bound = bindings[policy.name]?.sorted(by: { $0.metadata.name < $1.metadata.name }) else {
-                continue
-            }
-            found += try await self.invocations(of: policy, bindings: bound, for: attributes)
+        for bound in self.fromFiles.value + (attributes.definition.configuresAdmission ? [] : self.fromAPI) {
+            found += try await self.invocations(of: bound.policy, bindings: bound.bindings, for: attributes)
         }
         return found
+    }
+
+    private var fromAPI: [BoundPolicy<Policy>] {
+        let policies = self.policies.all
+        return policies.isEmpty ? [] : BoundPolicy.all(self.compiled(policies), bindings: self.bindings.all)
     }
 
     /// The value of `namespaceObject` for a write.

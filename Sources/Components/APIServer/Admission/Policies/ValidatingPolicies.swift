@@ -8,6 +8,8 @@ struct ValidatingPolicies: AdmissionStep {
     private static let failureKey = "validation.policy.admission.k8s.io/validation_failure"
     /// The maximum length of an audit annotation's value; a longer one is truncated.
     private static let annotationMax = 10 * 1024
+    /// The most failed validations that one audit event lists.
+    private static let auditedMax = 50
 
     let policies: PolicySet<AdmissionRegistrationV1.ValidatingAdmissionPolicy>
     let authorizer: any Authorizer
@@ -24,6 +26,7 @@ struct ValidatingPolicies: AdmissionStep {
         )
         var denial: StatusError?
         var annotations: [String: [String]] = [:]
+        var audited: [JSONValue] = []
         for result in invocations {
             switch result {
             case .failure(let failure):
@@ -35,16 +38,21 @@ struct ValidatingPolicies: AdmissionStep {
                 let policy = invocation.policy.name
                 let refused = Self.act(on: outcome, policy: policy, binding: invocation.binding, attributes: attributes)
                 denial = denial ?? refused
+                if invocation.binding.spec.validationActions.contains(.audit) {
+                    let listed = outcome.denials.prefix(Self.auditedMax - audited.count)
+                    audited += listed.map { Self.auditEntry($0, policy: policy, binding: invocation.binding) }
+                }
                 for (key, value) in outcome.annotations where annotations["\(policy)/\(key)"]?.contains(value) != true {
                     annotations["\(policy)/\(key)", default: []].append(Self.cut(value))
                 }
             }
         }
         for (key, values) in annotations { attributes.notes.annotate(key, values.joined(separator: ", ")) }
+        if !audited.isEmpty { attributes.notes.annotate(Self.failureKey, JSONValue.array(audited).text) }
         if let denial { throw denial }
     }
 
-    /// Applies the binding's `validationActions` to the failed validations. Returns the first denial, if any.
+    /// Denies and warns of failed validations as the binding says. Returns the first denial, if any.
     private static func act(
         on outcome: PolicyEvaluation.Outcome,
         policy: String,
@@ -57,7 +65,7 @@ struct ValidatingPolicies: AdmissionStep {
             for action in binding.spec.validationActions {
                 switch action {
                 case .deny: refused = refused ?? denial.error(policy, binding: name, attributes)
-                case .audit: Self.note(denial, policy: policy, binding: binding, attributes: attributes)
+                case .audit: break
                 default:
                     let start = "Validation failed for ValidatingAdmissionPolicy '\(policy)' with binding '\(name)'"
                     attributes.notes.warn("\(start): \(denial.message)")
@@ -70,21 +78,12 @@ struct ValidatingPolicies: AdmissionStep {
         return refused
     }
 
-    private static func note(
-        _ denial: PolicyDenial,
-        policy: String,
-        binding: Binding,
-        attributes: AdmissionAttributes
-    ) {
-        guard attributes.notes.annotations[Self.failureKey] == nil else { return }
-        let value: JSONValue = .array([
-            .object([
-                "message": .string(denial.message), "policy": .string(policy),
-                "binding": .string(binding.metadata.name), "expressionIndex": .integer(Int64(denial.index)),
-                "validationActions": .array(binding.spec.validationActions.map { .string($0.rawValue) }),
-            ])
+    private static func auditEntry(_ denial: PolicyDenial, policy: String, binding: Binding) -> JSONValue {
+        .object([
+            "message": .string(denial.message), "policy": .string(policy),
+            "binding": .string(binding.metadata.name), "expressionIndex": .integer(Int64(denial.index)),
+            "validationActions": .array(binding.spec.validationActions.map { .string($0.rawValue) }),
         ])
-        attributes.notes.annotate(Self.failureKey, value.text)
     }
 
     private static func cut(_ value: String) -> String {

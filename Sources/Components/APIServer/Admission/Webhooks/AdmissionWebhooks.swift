@@ -9,6 +9,7 @@ struct AdmissionWebhooks: Sendable {
     init?(
         _ stored: StoredObjects,
         _ watchCaches: WatchCaches,
+        manifests: AdmissionManifests,
         authorizer: any Authorizer,
         makeUID: @escaping @Sendable () -> String
     ) {
@@ -19,11 +20,13 @@ struct AdmissionWebhooks: Sendable {
         let dispatcher = WebhookDispatcher(stored: stored, servers: stored.servers, makeUID: makeUID)
         self.mutating = MutatingWebhooks(
             configurations: ObjectMirror(mutating, watchCaches),
+            fromFiles: manifests.mutatingWebhooks,
             matcher: matcher,
             dispatcher: dispatcher
         )
         self.validating = ValidatingWebhooks(
             configurations: ObjectMirror(validating, watchCaches),
+            fromFiles: manifests.validatingWebhooks,
             matcher: matcher,
             dispatcher: dispatcher
         )

@@ -5,13 +5,15 @@ internal import KubernetesAPI
 /// Lets webhooks change a write, one after the other.
 struct MutatingWebhooks: AdmissionStep {
     let configurations: ObjectMirror<AdmissionRegistrationV1.MutatingWebhookConfiguration>
+    let fromFiles: Replaceable<[WebhookHook]>
     let matcher: WebhookMatcher
     let dispatcher: WebhookDispatcher
 
     var seesParts: Bool { true }
 
     func admit(_ attributes: inout AdmissionAttributes) async throws {
-        let hooks = WebhookHook.all(self.configurations.all)
+        let fromAPI = attributes.definition.configuresAdmission ? [] : self.configurations.all
+        let hooks = self.fromFiles.value + WebhookHook.all(fromAPI)
         guard !hooks.isEmpty else { return }
         attributes.reinvocation.webhooks.begin(with: attributes.object)
         for hook in hooks where attributes.reinvocation.webhooks.admits(hook) {

@@ -3,13 +3,15 @@ internal import KubernetesAPI
 /// Lets webhooks refuse a write; all are asked at once.
 struct ValidatingWebhooks: AdmissionStep {
     let configurations: ObjectMirror<AdmissionRegistrationV1.ValidatingWebhookConfiguration>
+    let fromFiles: Replaceable<[WebhookHook]>
     let matcher: WebhookMatcher
     let dispatcher: WebhookDispatcher
 
     var seesParts: Bool { true }
 
     func validate(_ attributes: inout AdmissionAttributes) async throws {
-        let hooks = WebhookHook.all(self.configurations.all)
+        let fromAPI = attributes.definition.configuresAdmission ? [] : self.configurations.all
+        let hooks = self.fromFiles.value + WebhookHook.all(fromAPI)
         guard !hooks.isEmpty else { return }
         let seen = attributes
         let denials = try await withThrowingTaskGroup(of: (Int, StatusError?).self) { group in

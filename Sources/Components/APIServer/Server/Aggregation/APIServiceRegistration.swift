@@ -13,7 +13,7 @@ struct APIServiceRegistration: Sendable {
     private static let always = "true"
     /// The groups that get no APIService: that of APIServices themselves, and that of the metrics API, because Helm
     /// refuses to install metrics-server while its APIService exists.
-    private static let unregisteredGroups = [APIService.schema.group, MetricsV1beta1.NodeMetrics.schema.group]
+    private static let unregisteredGroups = [APIService.schema.group, MetricsV1.NodeMetrics.schema.group]
 
     let service: ResourceService
     let services: APIServices

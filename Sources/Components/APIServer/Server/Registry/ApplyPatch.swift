@@ -24,14 +24,17 @@ struct ApplyPatch: Sendable {
         do {
             (self.config, lines) = try YAMLReader.valueWithDuplicates(bytes)
         } catch {
-            throw StatusError.badRequest("error decoding YAML: error converting YAML to JSON: \(error.message)")
+            // Kubernetes first converts the patch for the audit log, unless it begins like JSON.
+            let isJSON = bytes.first { !" \t\r\n".utf8.contains($0) } == UInt8(ascii: "{")
+            let step = isJSON ? "error decoding patch: error converting YAML to JSON" : "error encoding patch"
+            throw StatusError.badRequest("\(step): \(error.message)")
         }
         try RequestBody.checkCost(of: self.config)
         switch self.config {
         case .object, .null: break
         case .bool, .integer, .double, .string, .array:
             throw StatusError.badRequest(
-                "error decoding YAML: error unmarshaling JSON: while decoding JSON: json: cannot unmarshal "
+                "error decoding patch: error unmarshaling JSON: while decoding JSON: json: cannot unmarshal "
                     + "\(self.config.kindName) into Go value of type map[string]interface {}"
             )
         }
@@ -41,7 +44,7 @@ struct ApplyPatch: Sendable {
         case .strict:
             guard lines.isEmpty else {
                 throw StatusError.badRequest(
-                    "error strict decoding YAML: error converting YAML to JSON: " + YAMLReader.unmarshalErrors(lines)
+                    "error strict decoding patch: error converting YAML to JSON: " + YAMLReader.unmarshalErrors(lines)
                 )
             }
         }

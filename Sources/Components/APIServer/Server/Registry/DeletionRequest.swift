@@ -13,6 +13,9 @@ struct DeletionRequest: Sendable {
     var preconditionResourceVersion: String?
     var isDryRun = false
 
+    /// True if the client asks to delete an object that cannot be read.
+    var isUnsafe: Bool { self.options.ignoreStoreReadErrorWithClusterBreakingPotential == true }
+
     init() {}
 
     init(_ request: ServerRequest) async throws {
@@ -32,7 +35,8 @@ struct DeletionRequest: Sendable {
         let dryRun = options.dryRun + request.query.dryRun
         self.isDryRun = WriteQuery.isDryRun(dryRun)
         self.propagation = options.propagationPolicy
-        let errors = self.propagationErrors(options.propagationPolicy) + WriteQuery.dryRunErrors(dryRun)
+        let errors =
+            self.propagationErrors(options.propagationPolicy) + WriteQuery.dryRunErrors(dryRun) + self.unsafeErrors
         guard errors.isEmpty else { throw WriteQuery.invalid("DeleteOptions", errors) }
     }
 
@@ -65,6 +69,18 @@ struct DeletionRequest: Sendable {
         }
         options.propagationPolicy = query["propagationPolicy"].map(MetaV1.DeletionPropagation.init(rawValue:))
         options.orphanDependents = query.optionalFlag("orphanDependents") ?? options.orphanDependents
+        options.ignoreStoreReadErrorWithClusterBreakingPotential = query.optionalFlag(UnsafeDeletion.option)
+    }
+
+    /// The errors for options that make no sense without knowing the object.
+    private var unsafeErrors: [FieldError] {
+        guard self.isUnsafe else { return [] }
+        let others = [
+            ("propagationPolicy", self.propagation != nil), ("orphanDependents", self.orphansDependents != nil),
+            ("gracePeriodSeconds", self.gracePeriodSeconds != nil),
+            ("preconditions", self.options.preconditions != nil),
+        ]
+        return others.filter(\.1).map { UnsafeDeletion.error("cannot be set together with .\($0.0)") }
     }
 
     private func propagationErrors(_ policy: MetaV1.DeletionPropagation?) -> [FieldError] {

@@ -39,7 +39,7 @@ struct RequestedPatch: Sendable {
             self.document = try parser.parse()
             self.duplicates = JSONBody.Duplicates(json: parser.duplicates)
         } catch {
-            throw StatusError.badRequest(prefix + error.message)
+            throw StatusError.badRequest(error.code == .syntax ? "invalid JSON patch" : prefix + error.message)
         }
         try RequestBody.checkCost(of: self.document)
         guard type == Self.json || self.document.object != nil else {

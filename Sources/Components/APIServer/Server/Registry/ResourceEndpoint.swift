@@ -5,6 +5,7 @@ internal import KubernetesAPI
 struct ResourceEndpoint: Sendable {
     let service: ResourceService
     let subresources: SubresourceRouter
+    let authorizer: any Authorizer
 
     /// - Parameter past: the earlier state of the store that a get or a list is to read.
     func respond(_ request: ServerRequest, past: PastStore? = nil) async throws -> ServerResponse {
@@ -32,7 +33,7 @@ struct ResourceEndpoint: Sendable {
         case .create: return try await self.service.create(call, encoder)
         case .update: return try await self.service.update(call, encoder)
         case .patch: return try await self.service.patch(call, encoder)
-        case .delete: return try await self.service.delete(call, encoder)
+        case .delete: return try await self.service.delete(call, encoder, authorizer: self.authorizer)
         case .deletecollection: return try await self.service.deleteCollection(call, encoder)
         }
     }

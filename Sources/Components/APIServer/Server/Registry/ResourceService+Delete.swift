@@ -12,8 +12,16 @@ extension ResourceService {
     ]
 
     /// DELETE of one object.
-    func delete(_ call: ResourceCall, _ encoder: ObjectEncoder) async throws -> ServerResponse {
+    func delete(_ call: ResourceCall, _ encoder: ObjectEncoder, authorizer: any Authorizer) async throws
+        -> ServerResponse
+    {
         let request = try await DeletionRequest(call.request)
+        if request.isUnsafe {
+            let deletion = UnsafeDeletion(store: self.store, authorizer: authorizer)
+            return encoder.response(
+                encoder.bytes(try await deletion.delete(call, isDryRun: request.isDryRun).underlying)
+            )
+        }
         if call.storedSchema == BatchV1.Job.schema, request.propagation == nil, request.orphansDependents == nil {
             call.request.notes.warn(
                 "child pods are preserved by default when jobs are deleted; set propagationPolicy=Background to "
@@ -73,7 +81,7 @@ extension ResourceService {
     }
 
     /// Deletes an object that is damaged or whose encryption key is lost. Only its name is known, so neither finalizers
-    /// nor a grace period apply. Kubernetes does this only with `ignoreStoreReadErrorWithClusterBreakingPotential`.
+    /// nor a grace period apply. Kubernetes does this only as an `UnsafeDeletion`.
     private func deleteClosed(
         _ call: ResourceCall,
         _ request: DeletionRequest,
@@ -145,6 +153,12 @@ extension ResourceService {
     /// DELETE of a collection: each object as if it were deleted alone; one that is gone meanwhile is no failure.
     func deleteCollection(_ call: ResourceCall, _ encoder: ObjectEncoder) async throws -> ServerResponse {
         let request = try await DeletionRequest(call.request)
+        guard !request.isUnsafe else {
+            let error = UnsafeDeletion.error(
+                "is not allowed with DELETECOLLECTION, try again after removing the option"
+            )
+            throw WriteQuery.invalid("DeleteOptions", [error])
+        }
         let options = try ListQuery(call.query)
         var reader = ObjectReader(
             call: call,
@@ -190,12 +204,10 @@ extension ResourceService {
 }
 
 extension StoreError {
-    /// True if an object unreadable with this error is to be deleted without reading it: when its encryption key is
-    /// permanently lost or the client asks for that, but never if the request has preconditions.
+    /// True if an object unreadable with this error is to be deleted without reading it: when it is damaged or its
+    /// encryption key is permanently lost, but never if the request has preconditions.
     fileprivate func isOfClosedValue(_ request: DeletionRequest) -> Bool {
         guard request.options.preconditions == nil else { return false }
-        if self.code == .damaged { return true }
-        guard self.cause is EncryptionError else { return false }
-        return self.isOfLostKey || request.options.ignoreStoreReadErrorWithClusterBreakingPotential == true
+        return self.code == .damaged || (self.cause is EncryptionError && self.isOfLostKey)
     }
 }

@@ -28,13 +28,17 @@ extension ResourceService {
             return try await self.watch(call, self.encoder(call, encoder.representation))
         }
         let isBinary = encoder.representation.encoding == .protobuf
+        let isCompressed =
+            start.marksInitialEnd && ContentCoding.compresses(call.request)
+            && !WebSocketUpgrade.isAsked(call.request.headers)
         var response = ServerResponse(
             body: .stream(isBinary ? .binaryEvents : .textEvents) { stream in
                 stream.cancel(after: options.timeout)
-                try await session.run(from: start, stream)
+                try await session.run(from: start, isCompressed ? GzippedEvents(base: stream) : stream)
             }
         )
         response.headers.append("content-type", encoder.representation.contentType(isStream: true))
+        if isCompressed { ContentCoding.tell(&response.headers) }
         return response
     }
 

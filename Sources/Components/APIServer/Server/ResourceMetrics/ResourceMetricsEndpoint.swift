@@ -11,7 +11,7 @@ struct ResourceMetricsEndpoint: Sendable {
 
     /// True if the resource belongs to the resource metrics API.
     static func serves(_ definition: ResourceDefinition) -> Bool {
-        definition.group == MetricsV1beta1.NodeMetrics.schema.group
+        definition.group == MetricsV1.NodeMetrics.schema.group
     }
 
     func respond(_ request: ServerRequest, _ definition: ResourceDefinition) async throws -> ServerResponse {
@@ -29,11 +29,14 @@ struct ResourceMetricsEndpoint: Sendable {
         var response = ServerResponse(body: .whole(ByteBuffer()))
         if !info.name.isEmpty {
             let object = try await definition.isNamespaced ? self.pod(info, known) : self.node(info.name, known)
-            response.body = .whole(ByteBuffer(bytes: definition.encode(object, representation, now: self.clock.now())))
+            let served = VersionConversion.convert(object, to: definition.schema)
+            response.body = .whole(ByteBuffer(bytes: definition.encode(served, representation, now: self.clock.now())))
         } else {
             let objects = try await definition.isNamespaced ? self.pods(info.namespace, known) : self.nodes(known)
             let writer = ListWriter(definition: definition, representation: representation, now: self.clock.now())
-            let items = try await writer.items(objects.filter(selector.matches)) { writer.item($0) }
+            let items = try await writer.items(objects.filter(selector.matches)) {
+                writer.item(VersionConversion.convert($0, to: definition.schema))
+            }
             response.body = .whole(writer.list(items, MetaV1.ListMeta()))
         }
         response.headers.append("content-type", representation.contentType(isStream: false))

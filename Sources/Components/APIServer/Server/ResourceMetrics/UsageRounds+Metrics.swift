@@ -6,7 +6,7 @@ extension UsageRounds {
     /// A node's `NodeMetrics`; nil while its usage is unknown.
     func metrics(of node: CoreV1.Node, now: Instant) -> Message? {
         guard let usage = self[node.metadata.name]?.node else { return nil }
-        return MetricsV1beta1.NodeMetrics {
+        return MetricsV1.NodeMetrics {
             $0.metadata = Self.metadata(of: node.metadata, now)
             $0.timestamp = MetaV1.Time(usage.time)
             $0.window = MetaV1.Duration(usage.window)
@@ -22,12 +22,12 @@ extension UsageRounds {
             // The pod's metrics are only as recent as its oldest container sample.
             let first = containers.map(\.usage).min(by: { $0.time < $1.time })
         else { return nil }
-        return MetricsV1beta1.PodMetrics {
+        return MetricsV1.PodMetrics {
             $0.metadata = Self.metadata(of: pod.metadata, now)
             $0.timestamp = MetaV1.Time(first.time)
             $0.window = MetaV1.Duration(first.window)
             $0.containers = containers.map { container in
-                MetricsV1beta1.ContainerMetrics {
+                MetricsV1.ContainerMetrics {
                     $0.name = container.name
                     $0.usage = container.usage.quantities
                 }

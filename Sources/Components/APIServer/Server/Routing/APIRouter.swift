@@ -45,7 +45,11 @@ final class APIRouter: Sendable {
         self.aggregated = parts.aggregator?.endpoint
         let scraper = PodScraper(kubelets: parts.kubelets, clock: stored.clock, logger: parts.logger)
         self.customMetrics = CustomMetricsEndpoint(stored: stored, services: services, scraper: scraper)
-        self.resources = ResourceEndpoint(service: parts.service, subresources: SubresourceRouter(parts))
+        self.resources = ResourceEndpoint(
+            service: parts.service,
+            subresources: SubresourceRouter(parts),
+            authorizer: parts.access.authorizer
+        )
         self.history = HistoryEndpoint(
             history: parts.history,
             charts: UsageChartEndpoint(recorder: parts.charts, stored: stored),

@@ -27,6 +27,11 @@ struct PodBinding: Sendable {
                 [.notSupported("target.kind", binding.target.kind, ["Node", ""])]
             )
         }
+        let problems = NameRules.dnsSubdomain(binding.target.name)
+        guard problems.isEmpty else {
+            let errors = problems.map { FieldError.invalid("target.name", binding.target.name, $0) }
+            throw StatusError.invalid(GroupKind(group: "", kind: "Binding"), name, errors)
+        }
         let podCall = try self.service.internalCall(
             CoreV1.Pod.self,
             namespace: call.namespace,

@@ -20,6 +20,11 @@ struct PodEviction: Sendable {
         guard eviction.metadata.name == call.name else {
             throw StatusError.badRequest("name in URL does not match name in Eviction object")
         }
+        guard eviction.deleteOptions?.ignoreStoreReadErrorWithClusterBreakingPotential != true else {
+            let detail = "can not be set for pod eviction, try after removing the option"
+            let error = UnsafeDeletion.error(detail, at: FieldPath("deleteOptions").child(UnsafeDeletion.option))
+            throw StatusError.invalid(GroupKind(group: "policy", kind: "Eviction"), call.name, [error])
+        }
         let podCall = try self.service.internalCall(
             CoreV1.Pod.self,
             namespace: call.namespace,
@@ -152,11 +157,15 @@ struct PodEviction: Sendable {
     private static func denial(_ budget: PolicyV1.PodDisruptionBudget) -> StatusError? {
         let status = budget.status
         if status.observedGeneration < budget.metadata.generation { return Self.unsettled(budget) }
-        if status.disruptionsAllowed < 0 { return Self.forbidden(budget, "pdb disruptions allowed is negative") }
+        if status.disruptionsAllowed < 0 {
+            let text = "pdb disruptions allowed is negative"
+            return Self.forbidden(budget, text, cause: text)
+        }
         if status.disruptedPods.count > Self.disruptedPodsMax {
             return Self.forbidden(
                 budget,
-                "DisruptedPods map too big - too many evictions not confirmed by PDB controller"
+                "DisruptedPods map too big - too many evictions not confirmed by PDB controller",
+                cause: "too many pending evictions not confirmed by PDB controller"
             )
         }
         guard status.disruptionsAllowed == 0 else { return nil }
@@ -187,15 +196,24 @@ struct PodEviction: Sendable {
         )
     }
 
-    private static func forbidden(_ budget: PolicyV1.PodDisruptionBudget, _ cause: String) -> StatusError {
-        .forbidden(GroupResource(group: "policy", resource: "poddisruptionbudget"), budget.metadata.name, cause)
+    private static func forbidden(_ budget: PolicyV1.PodDisruptionBudget, _ text: String, cause: String) -> StatusError
+    {
+        let name = budget.metadata.name
+        let error = StatusError.forbidden(GroupResource(group: "policy", resource: "poddisruptionbudget"), name, text)
+        return Self.adding("The disruption budget \(name) does not allow evicting pods currently: \(cause)", to: error)
     }
 
     private static func tooMany(_ cause: String, retryAfterSeconds: Int32) -> StatusError {
-        var error = StatusError.tooManyRequests(
+        let error = StatusError.tooManyRequests(
             "Cannot evict pod as it would violate the pod's disruption budget.",
             retryAfterSeconds: retryAfterSeconds
         )
+        return Self.adding(cause, to: error)
+    }
+
+    /// Adds the cause by which clients know that an error is due to a budget.
+    private static func adding(_ cause: String, to error: StatusError) -> StatusError {
+        var error = error
         error.status.details?.causes = [
             MetaV1.StatusCause {
                 $0.reason = .disruptionBudget

@@ -64,13 +64,13 @@ struct ProxyEndpoint: Sendable {
             port = try ServiceEndpoints.port(number, of: service).name
         }
         let endpoints = ServiceEndpoints(stored: self.stored)
-        let candidates = try await endpoints.candidates(namespace: call.namespace, name: name, port: port)
+        let candidates = try await endpoints.readyAddresses(namespace: call.namespace, name: name, port: port) ?? []
         for candidate in candidates.shuffled() {
             guard try await self.isPod(candidate.address, call.namespace) else { continue }
             let address = try ProxyableAddress.check(candidate.address.ip)
             return Location(endpoint: .tcp(host: address, port: candidate.port), isSecure: target.scheme == "https")
         }
-        throw ServiceEndpoints.missing(behind: candidates.isEmpty ? name : call.name)
+        throw ServiceEndpoints.missing(behind: name)
     }
 
     /// True if an endpoint really is a pod in the Service's namespace. Users write Endpoints, and could otherwise

@@ -21,30 +21,21 @@ struct ReviewEndpoint: Sendable {
             review.status = try await self.decide(
                 request.user,
                 resource: spec.resourceAttributes,
-                path: spec.nonResourceAttributes,
-                kind: "SelfSubjectAccessReview"
+                path: spec.nonResourceAttributes
             )
             return review.underlying
         case AuthorizationV1.SubjectAccessReview.schema:
             var review = AuthorizationV1.SubjectAccessReview(underlying: message)
-            review.status = try await self.decide(review.spec, "SubjectAccessReview")
+            review.status = try await self.decide(review.spec)
             return review.underlying
         case AuthorizationV1.LocalSubjectAccessReview.schema:
             var review = AuthorizationV1.LocalSubjectAccessReview(underlying: message)
             guard review.spec.resourceAttributes?.namespace == request.info.namespace else {
-                throw StatusError.invalid(
-                    GroupKind(group: "authorization.k8s.io", kind: "LocalSubjectAccessReview"),
-                    "",
-                    [
-                        .invalid(
-                            "spec.resourceAttributes.namespace",
-                            review.spec.resourceAttributes?.namespace ?? "",
-                            "must match metadata.namespace"
-                        )
-                    ]
-                )
+                let namespace = review.spec.resourceAttributes?.namespace ?? ""
+                let detail = "must match metadata.namespace"
+                throw Self.invalid([.invalid("spec.resourceAttributes.namespace", namespace, detail)])
             }
-            review.status = try await self.decide(review.spec, "LocalSubjectAccessReview")
+            review.status = try await self.decide(review.spec)
             return review.underlying
         case AuthorizationV1.SelfSubjectRulesReview.schema:
             var review = AuthorizationV1.SelfSubjectRulesReview(underlying: message)
@@ -53,6 +44,11 @@ struct ReviewEndpoint: Sendable {
             return review.underlying
         default: return nil
         }
+    }
+
+    /// The error for an invalid access review. Kubernetes names no kind in it.
+    private static func invalid(_ errors: [FieldError]) -> StatusError {
+        .invalid(GroupKind(group: "authorization.k8s.io", kind: ""), "", errors)
     }
 
     private func review(_ asked: AuthenticationV1.TokenReview) async throws -> AuthenticationV1.TokenReview {
@@ -74,16 +70,11 @@ struct ReviewEndpoint: Sendable {
     }
 
     private func decide(
-        _ spec: AuthorizationV1.SubjectAccessReviewSpec,
-        _ kind: String
+        _ spec: AuthorizationV1.SubjectAccessReviewSpec
     ) async throws -> AuthorizationV1.SubjectAccessReviewStatus {
         guard !spec.user.isEmpty || !spec.groups.isEmpty else {
             let detail = "at least one of user or group must be specified"
-            throw StatusError.invalid(
-                GroupKind(group: "authorization.k8s.io", kind: kind),
-                "",
-                [.invalid("spec.user", spec.user, detail)]
-            )
+            throw Self.invalid([.invalid("spec.user", spec.user, detail)])
         }
         let user = User(
             name: spec.user,
@@ -91,19 +82,13 @@ struct ReviewEndpoint: Sendable {
             groups: spec.groups,
             extra: TextMap(spec.extra, \.items)
         )
-        return try await self.decide(
-            user,
-            resource: spec.resourceAttributes,
-            path: spec.nonResourceAttributes,
-            kind: kind
-        )
+        return try await self.decide(user, resource: spec.resourceAttributes, path: spec.nonResourceAttributes)
     }
 
     private func decide(
         _ user: User,
         resource: AuthorizationV1.ResourceAttributes?,
-        path: AuthorizationV1.NonResourceAttributes?,
-        kind: String
+        path: AuthorizationV1.NonResourceAttributes?
     ) async throws -> AuthorizationV1.SubjectAccessReviewStatus {
         var question = AuthorizationRequest(user: user, verb: resource?.verb ?? path?.verb ?? "")
         switch (resource, path) {
@@ -115,9 +100,7 @@ struct ReviewEndpoint: Sendable {
             question.namespace = resource.namespace
             question.name = resource.name
             let errors = Self.selectorErrors(resource)
-            guard errors.isEmpty else {
-                throw StatusError.invalid(GroupKind(group: "authorization.k8s.io", kind: kind), "", errors)
-            }
+            guard errors.isEmpty else { throw Self.invalid(errors) }
             question.read(resource.fieldSelector)
             question.read(resource.labelSelector)
         case (nil, let path?):
@@ -125,11 +108,7 @@ struct ReviewEndpoint: Sendable {
             question.path = path.path
         default:
             let detail = "exactly one of nonResourceAttributes or resourceAttributes must be specified"
-            throw StatusError.invalid(
-                GroupKind(group: "authorization.k8s.io", kind: kind),
-                "",
-                [.invalid("spec.resourceAttributes", .null, detail)]
-            )
+            throw Self.invalid([.invalid("spec", .structure(path), detail)])
         }
         let decision = try await self.authorizer.decide(question)
         return AuthorizationV1.SubjectAccessReviewStatus {

@@ -40,7 +40,7 @@ struct TokenEndpoint: Sendable {
         if request.spec.audiences.isEmpty { request.spec.audiences = self.audiences }
         let seconds = request.spec.expirationSeconds ?? Self.secondsDefault
         request.spec.expirationSeconds = seconds
-        try Self.check(seconds)
+        try Self.check(request.spec, seconds: seconds)
         let now = self.service.clock.now()
         var claims = ServiceAccountClaims(
             issuer: self.issuer,
@@ -60,8 +60,13 @@ struct TokenEndpoint: Sendable {
         return request.underlying
     }
 
-    private static func check(_ seconds: Int64) throws {
+    private static func check(_ spec: AuthenticationV1.TokenRequestSpec, seconds: Int64) throws {
         let kind = GroupKind(group: "authentication.k8s.io", kind: "TokenRequest")
+        guard spec.attestations.isEmpty else {
+            let value = BadValue.json(spec.underlying.jsonValue["attestations"] ?? .null)
+            let detail = "attestations may only be specified with a webhook bound object reference"
+            throw StatusError.invalid(kind, "", [.invalid("spec.attestations", value, detail)])
+        }
         if seconds < Self.secondsMin {
             let detail = "may not specify a duration less than 10 minutes"
             throw StatusError.invalid(kind, "", [.invalid("spec.expirationSeconds", .integer(seconds), detail)])

@@ -22,11 +22,32 @@ final class WatchSession: Sendable {
         var marksInitialEnd: Bool
     }
 
+    /// Events that are written together, which saves system calls and lets them compress well.
+    private struct Gathered {
+        /// The size from which they are written, so that a slow client holds up the encoding of more.
+        private static let bytesMax = 64 * 1024
+
+        private var frames: [ByteBuffer] = []
+        private var bytes = 0
+
+        var isEmpty: Bool { self.frames.isEmpty }
+
+        /// Returns true if it is time to write.
+        mutating func add(_ frame: ByteBuffer) -> Bool {
+            self.frames.append(frame)
+            self.bytes += frame.readableBytes
+            return self.bytes >= Self.bytesMax
+        }
+
+        mutating func take() -> [ByteBuffer] {
+            defer { self = Gathered() }
+            return self.frames
+        }
+    }
+
     private static let bookmarkInterval = Duration.seconds(55)
     /// The time before its timeout at which a watch gets a last bookmark, as from kube-apiserver.
     private static let lastBookmarkLead = Duration.seconds(2)
-    /// The size from which gathered events are written, so that a slow client holds up the encoding of more.
-    private static let gatheredBytesMax = 64 * 1024
 
     private let watchCache: WatchCache
     private let objects: ResourceStorage
@@ -114,10 +135,14 @@ final class WatchSession: Sendable {
         guard var (values, reader) = self.initial.withLock({ $0.take() }) else { return }
         var slice = TimeSlice()
         while !values.isEmpty {
+            var gathered = Gathered()
             for value in values {
-                try await self.write(.added, object: try self.encoder.encode(value), to: stream)
+                let frame = self.frame(.added, object: try self.encoder.encode(value))
+                self.omitColumns()
+                if gathered.add(frame) { try await stream.write(contentsOf: gathered.take()) }
                 try await slice.yieldIfUsedUp()
             }
+            if !gathered.isEmpty { try await stream.write(contentsOf: gathered.take()) }
             values = try await reader.next()
         }
     }
@@ -162,19 +187,13 @@ final class WatchSession: Sendable {
     }
 
     private func tell(_ events: [WatchCacheEvent], _ stream: any ResponseStream) async throws {
-        var frames = [ByteBuffer]()
-        var bytes = 0
+        var gathered = Gathered()
         for event in events {
             guard let frame = try self.frame(of: event) else { continue }
             self.omitColumns()
-            frames.append(frame)
-            bytes += frame.readableBytes
-            guard bytes >= Self.gatheredBytesMax else { continue }
-            try await stream.write(contentsOf: frames)
-            frames = []
-            bytes = 0
+            if gathered.add(frame) { try await stream.write(contentsOf: gathered.take()) }
         }
-        if !frames.isEmpty { try await stream.write(contentsOf: frames) }
+        if !gathered.isEmpty { try await stream.write(contentsOf: gathered.take()) }
     }
 
     /// An event as this watcher sees it: an object that starts to match is added, and one that stops is deleted.
@@ -189,7 +208,7 @@ final class WatchSession: Sendable {
             let value = isPrevious ? event.previousValue : event.currentValue
             guard let value else { return ByteBuffer() }
             let object = try self.encoder.encode(value, revision: event.revision)
-            return WatchFrames.frame(type, object: self.trimmed(object), encoding: self.encoding)
+            return self.frame(type, object: object)
         }
     }
 
@@ -242,9 +261,12 @@ final class WatchSession: Sendable {
     }
 
     private func write(_ type: WatchEventType, object: [UInt8], to stream: any ResponseStream) async throws {
-        let frame = WatchFrames.frame(type, object: self.trimmed(object), encoding: self.encoding)
-        try await stream.write(frame)
+        try await stream.write(self.frame(type, object: object))
         self.omitColumns()
+    }
+
+    private func frame(_ type: WatchEventType, object: [UInt8]) -> ByteBuffer {
+        WatchFrames.frame(type, object: self.trimmed(object), encoding: self.encoding)
     }
 
     /// In a watch, only the first Table carries the column definitions.

@@ -62,7 +62,7 @@ enum StoredVersions {
     private static func beta(_ schema: MessageSchema, _ raw: [UInt8]) throws -> Message {
         let kind = GroupVersionKind(group: "resource.k8s.io", version: "v1beta1", kind: schema.shortName)
         let stored = ResourceRegistry.schema(of: kind) ?? schema
-        return DeviceConversion.convert(try Message(stored, protobuf: raw), to: schema)
+        return FieldConversion.convert(try Message(stored, protobuf: raw), to: schema)
     }
 
     /// In `v1alpha3`, a value of `spec.devices[].basic.capacity` is a quantity, and not yet a message with one.

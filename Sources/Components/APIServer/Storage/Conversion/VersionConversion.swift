@@ -22,8 +22,8 @@ enum VersionConversion {
             return AutoscalerConversion.toV1(AutoscalingV2.HorizontalPodAutoscaler(underlying: object)).underlying
         case AutoscalingV2.HorizontalPodAutoscaler.schema.name:
             return AutoscalerConversion.toV2(AutoscalingV1.HorizontalPodAutoscaler(underlying: object)).underlying
-        case _ where schema.group == "resource.k8s.io" && schema.shortName == object.schema.shortName:
-            return DeviceConversion.convert(object, to: schema)
+        case _ where schema.group == object.schema.group && schema.shortName == object.schema.shortName:
+            return FieldConversion.convert(object, to: schema)
         default:
             return object
         }

@@ -30,7 +30,7 @@ package struct StoreInventory: Sendable {
     package private(set) var undecryptable: [Problem] = []
     /// The values that cannot be decoded. Each makes lists of its resource fail.
     package private(set) var undecodable: [Problem] = []
-    /// The objects with a field that Kubernetes 1.36 does not have, and which their next update drops.
+    /// The objects with a field that Kubernetes 1.37 does not have, and which their next update drops.
     package private(set) var partlyKnown: [Problem] = []
 
     /// The codecs of the built-in resources, by key prefix without `/registry/`.

@@ -31,18 +31,27 @@ final class ReloadedFile: Sendable {
     private static let retryPause = Duration.seconds(10)
 
     let path: String
+    private let read: @Sendable (String) throws -> String
     private let clock: any WallClock
     private let state: Mutex<State>
 
-    /// - Parameter text: what the file said at the start.
-    init(path: String, text: String, clock: any WallClock) {
+    /// - Parameters:
+    ///   - text: what the file said at the start.
+    ///   - read: returns the present text of the path, which may also be a directory.
+    init(
+        path: String,
+        text: String,
+        clock: any WallClock,
+        read: @escaping @Sendable (String) throws -> String = ReloadedFile.read
+    ) {
         self.path = path
+        self.read = read
         self.clock = clock
         self.state = Mutex(State(inForce: text, seen: text))
     }
 
-    /// The digest of the text that is in force.
-    var hash: String { HashText.sha256(self.state.withLock { $0.inForce }) }
+    /// The text that is in force.
+    var text: String { self.state.withLock { $0.inForce } }
     var tally: Tally { self.state.withLock { $0.tally } }
 
     /// Passes each new text to `apply` until the task is cancelled. A text for which it throws a `ConfigurationError`
@@ -66,7 +75,7 @@ final class ReloadedFile: Sendable {
 
     /// Looks at the file once.
     func check(_ logger: Logger, _ apply: (String) async throws -> Void) async {
-        let found = Result { try Self.read(self.path) }
+        let found = Result { try self.read(self.path) }
         let now = self.clock.now()
         let (isNew, isDue) = self.notice(found, self.clock.steady())
         guard isNew || isDue else { return }

@@ -36,6 +36,8 @@ struct NodeAuthorizer: Authorizer {
                 if let denial = Self.denialOfAllButGet(request) { return denial }
                 return try await self.related(to: node, request: request) { $0.resourceClaims.contains(request.name) }
             case ("resource.k8s.io", "resourceslices"): return try await self.decideSlice(node, request)
+            case ("certificates.k8s.io", "podcertificaterequests"):
+                return try await self.decidePodCertificate(node, request)
             case ("", "nodes"): return Self.decideNode(node, request)
             case ("", "pods"): return try await self.decidePod(node, request)
             default: break
@@ -153,6 +155,27 @@ struct NodeAuthorizer: Authorizer {
             if request.requires("spec.nodeName", node) { return .allowed() }
             return .noOpinion("can only list/watch/deletecollection resourceslices with nodeName field selector")
         default: return .noOpinion
+        }
+    }
+
+    /// Allows a node to read its own PodCertificateRequests, and to create some, which admission then checks.
+    private func decidePodCertificate(_ node: String, _ request: AuthorizationRequest) async throws
+        -> AuthorizationDecision
+    {
+        guard request.subresource.isEmpty else {
+            return .noOpinion("nodes may not access the status subresource of PodCertificateRequests")
+        }
+        switch request.verb {
+        case "create": return .allowed()
+        case "get":
+            guard !request.name.isEmpty else { return .noOpinion("No Object name found") }
+            let type = CertificatesV1.PodCertificateRequest.self
+            let found = try await self.stored.find(type, namespace: request.namespace, name: request.name)
+            return found?.spec.nodeName == node ? .allowed() : Self.unrelated(node)
+        case "list", "watch":
+            if request.requires("spec.nodeName", node) { return .allowed() }
+            return .noOpinion("can only list/watch podcertificaterequests with nodeName field selector")
+        default: return .noOpinion("nodes may not \(request.verb) podcertificaterequests")
         }
     }
 

@@ -282,6 +282,7 @@ extension RoleTable {
             $0.allow([.patch, .update], on: ["nodes/status"])
             $0.allow([.patch, .update], on: ["pods/status"])
             $0.allow([.read, .delete], on: ["pods"])
+            $0.allow([.read], on: ["leases"], in: [.coordination])
             $0.allowRecordingEvents()
         }
         self.controller("pod-garbage-collector") {

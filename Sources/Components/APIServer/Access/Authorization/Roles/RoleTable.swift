@@ -53,11 +53,14 @@ struct RoleTable {
     }
 
     /// Adds rules to a ClusterRole that has been declared.
-    mutating func extend(clusterRole name: String, rules: (inout Rules) -> Void) {
+    /// - Parameter resource: the resource of the rule that follows them in Kubernetes; nil if they come last.
+    mutating func extend(clusterRole name: String, before resource: String? = nil, rules: (inout Rules) -> Void) {
         guard let place = self.clusterRoles.firstIndex(where: { $0.metadata.name == name }) else {
             preconditionFailure("the ClusterRole \(name) must have been declared")
         }
-        self.clusterRoles[place].rules += Rules(rules).all
+        let present = self.clusterRoles[place].rules
+        let index = resource.flatMap { resource in present.firstIndex { $0.resources == [resource] } }
+        self.clusterRoles[place].rules.insert(contentsOf: Rules(rules).all, at: index ?? present.endIndex)
     }
 
     /// Declares a Role.
