@@ -145,6 +145,21 @@ struct CertificateTests {
         #expect(try self.join(&simulation, as: ["token"]) == ["Issued"])
     }
 
+    @Test func podCertificateRequestsGoAfterFifteenMinutes() {
+        var simulation = Simulation([PodCertificateCleaner()])
+        var request = CertificatesV1.PodCertificateRequest()
+        request.metadata.namespace = "default"
+        request.metadata.name = "req-1"
+        request.metadata.creationTimestamp = MetaV1.Time(simulation.now)
+        simulation.create(request)
+        simulation.settle()
+        for (seconds, count) in [(890, 1), (20, 0)] {
+            simulation.advance(by: .seconds(seconds))
+            simulation.settle()
+            #expect(simulation.world.list(CertificatesV1.PodCertificateRequest.self).count == count)
+        }
+    }
+
     @Test func requestsAreForgotten() throws {
         var simulation = Simulation([CertificateCleaner()])
         let pem = try self.request("system:node:n", organization: "system:nodes")

@@ -8,7 +8,7 @@ import Wire
 
 /// The eviction of pods from tainted devices. Each pod has a claim and a device of its own name.
 struct DeviceTaintTests {
-    private typealias Rule = ResourceV1beta2.DeviceTaintRule
+    private typealias Rule = ResourceV1.DeviceTaintRule
 
     private var simulation = Simulation([DeviceTaintEvictionController(hasRules: true), DeviceTaintRuleController()])
 
@@ -75,7 +75,7 @@ struct DeviceTaintTests {
             $0.metadata.name = "r"
             $0.spec.taint.effect = .noneValue
         }
-        rule.spec.deviceSelector = ResourceV1beta2.DeviceTaintSelector { $0.device = "a" }
+        rule.spec.deviceSelector = ResourceV1.DeviceTaintSelector { $0.device = "a" }
         self.simulation.create(rule)
         self.simulation.settle()
         let message = self.simulation.world.list(Rule.self).first?.status.conditions.first?.message ?? ""

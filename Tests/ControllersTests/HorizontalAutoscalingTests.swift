@@ -26,9 +26,11 @@ struct HorizontalAutoscalingTests {
             replicas: Int32,
             metrics: String = HorizontalAutoscalingTests.cpu,
             behavior: String = "null",
-            period: Duration = HorizontalPodAutoscalerController.defaultPeriod
+            period: Duration = HorizontalPodAutoscalerController.defaultPeriod,
+            scalesToZero: Bool = true
         ) throws {
-            self.simulation = Simulation([HorizontalPodAutoscalerController(period: period)])
+            let controller = HorizontalPodAutoscalerController(period: period, scalesToZero: scalesToZero)
+            self.simulation = Simulation([controller])
             self.simulation.scales[HorizontalAutoscalingTests.key] = AutoscalingV1.Scale {
                 $0.metadata.namespace = "default"
                 $0.metadata.name = "web"
@@ -74,13 +76,19 @@ struct HorizontalAutoscalingTests {
             return self.simulation.scales[HorizontalAutoscalingTests.key]?.spec.replicas
         }
 
-        var reasons: [String] {
-            let autoscaler = self.simulation.world.get(
-                AutoscalingV2.HorizontalPodAutoscaler.self,
-                HorizontalAutoscalingTests.key
-            )
-            return autoscaler?.status.conditions.map(\.reason) ?? []
+        mutating func setQueue(to length: String) {
+            self.simulation.metrics[HorizontalAutoscalingTests.queuePath] = ["items": [["value": .string(length)]]]
         }
+
+        mutating func change(_ body: (inout AutoscalingV2.HorizontalPodAutoscaler) -> Void) {
+            self.simulation.change(AutoscalingV2.HorizontalPodAutoscaler.self, HorizontalAutoscalingTests.key, body)
+        }
+
+        var autoscaler: AutoscalingV2.HorizontalPodAutoscaler? {
+            self.simulation.world.get(AutoscalingV2.HorizontalPodAutoscaler.self, HorizontalAutoscalingTests.key)
+        }
+
+        var reasons: [String] { self.autoscaler?.status.conditions.map(\.reason) ?? [] }
     }
 
     private static let atOnce = """
@@ -117,11 +125,13 @@ struct HorizontalAutoscalingTests {
         var workload = try Workload(replicas: 1)
         workload.use(["400m"])
         #expect(workload.replicas() == 4)
-        #expect(workload.reasons == ["SucceededRescale", "ValidMetricFound", "ScaleUpLimit"])
+        #expect(workload.reasons == ["SucceededRescale", "ValidMetricFound", "ScaleUpLimit", "NotScaledToZero"])
         #expect(workload.replicas() == 8)
         workload.use(["1m"])
         #expect(workload.replicas(afterPeriods: 19) == 8)
-        #expect(workload.reasons == ["ScaleDownStabilized", "ValidMetricFound", "DesiredWithinRange"])
+        #expect(
+            workload.reasons == ["ScaleDownStabilized", "ValidMetricFound", "DesiredWithinRange", "NotScaledToZero"]
+        )
         #expect(workload.replicas() == 1)
         #expect(workload.simulation.events.last == "SuccessfulRescale: New size: 1; reason: All metrics below target")
     }
@@ -170,19 +180,70 @@ struct HorizontalAutoscalingTests {
         #expect(workload.replicas() == expected)
     }
 
-    @Test func aQueueScalesFromZeroAndBack() throws {
-        var workload = try Workload(replicas: 0, metrics: "\(Self.cpu), \(Self.queue)", behavior: Self.atOnce)
-        workload.simulation.change(AutoscalingV2.HorizontalPodAutoscaler.self, Self.key) { $0.spec.minReplicas = 0 }
+    /// A workload of one replica whose autoscaler follows an empty queue, and may go to zero.
+    private func worker(behavior: String = Self.atOnce, scalesToZero: Bool = true) throws -> Workload {
+        var workload = try Workload(replicas: 1, metrics: Self.queue, behavior: behavior, scalesToZero: scalesToZero)
+        workload.change { $0.spec.minReplicas = 0 }
+        workload.setQueue(to: "0")
+        return workload
+    }
+
+    @Test(arguments: [true, false]) func aQueueScalesToZeroAndBack(isGateOn: Bool) throws {
+        var workload = try self.worker(scalesToZero: isGateOn)
+        #expect(workload.replicas(afterPeriods: 2) == 0)
+        #expect(workload.reasons.contains("ScaledToZero") == isGateOn)
+        workload.setQueue(to: "25")
+        #expect(workload.replicas() == (isGateOn ? 3 : 0))
+        #expect(workload.reasons.contains(isGateOn ? "NotScaledToZero" : "ScalingDisabled"))
+    }
+
+    @Test(arguments: [0, 1, 2]) func aWorkloadThatAUserScalesToZeroStaysThere(periodsBefore: Int) throws {
+        var workload = try self.worker()
+        workload.setQueue(to: "25")
+        _ = workload.replicas(afterPeriods: periodsBefore)
+        workload.simulation.scales[Self.key]?.spec.replicas = 0
+        #expect(workload.replicas(afterPeriods: 3) == 0)
+        #expect(workload.reasons.contains("ScalingDisabled"))
+    }
+
+    @Test func aRaisedMinimumEndsTheZeroWhateverThePolicy() throws {
+        let behavior = Self.atOnce.replacing("Pods", with: "Percent")
+        var workload = try self.worker(behavior: behavior)
         #expect(workload.replicas() == 0)
-        workload.simulation.metrics[Self.queuePath] = ["items": [["value": "25"]]]
-        #expect(workload.replicas() == 3)
-        // The pods' CPU is unknown, and might speak against fewer.
-        workload.simulation.metrics[Self.queuePath] = ["items": [["value": "0"]]]
-        #expect(workload.replicas() == 3)
-        workload.simulation.change(AutoscalingV2.HorizontalPodAutoscaler.self, Self.key) {
-            $0.spec.metrics.removeFirst()
-        }
+        workload.setQueue(to: "25")
+        #expect(workload.replicas(afterPeriods: 2) == 0)
+        workload.change { $0.spec.minReplicas = 2 }
+        #expect(workload.replicas() == 2)
+    }
+
+    @Test func aZeroIsRememberedIfItsStatusWasNotWritten() throws {
+        var workload = try self.worker()
         #expect(workload.replicas() == 0)
+        workload.change { $0.status = .init() }
+        workload.setQueue(to: "25")
+        #expect(workload.replicas() == 3)
+    }
+
+    @Test(arguments: [("True", "ValidMetricFound"), ("False", "FailedGetExternalMetric")])
+    func aZeroOfAnEarlierBuildIsTakenOver(status: String, reason: String) throws {
+        var workload = try self.worker()
+        let json = #"{"conditions": [{"type": "ScalingActive", "status": "\#(status)", "reason": "\#(reason)"}]}"#
+        let former = try AutoscalingV2.HorizontalPodAutoscalerStatus(json: Array(json.utf8))
+        workload.change { $0.status = former }
+        workload.simulation.scales[Self.key]?.spec.replicas = 0
+        #expect(workload.replicas() == 0)
+        #expect(workload.reasons.contains("ScaledToZero"))
+        workload.setQueue(to: "25")
+        #expect(workload.replicas() == 3)
+    }
+
+    @Test func theStatusNamesTheGenerationThatItIsAbout() throws {
+        var workload = try self.worker()
+        workload.simulation.settle()
+        let before = try #require(workload.autoscaler?.status.observedGeneration)
+        workload.change { $0.spec.maxReplicas = 5 }
+        workload.simulation.settle()
+        #expect(workload.autoscaler?.status.observedGeneration == before + 1)
     }
 
     @Test(arguments: [("52m", 5), ("30m", 4), ("20m", 2)] as [(String, Int32)])

@@ -73,6 +73,30 @@ struct QuotaTests {
         #expect(controller.reconcile(.recount(key), simulation.world, now: simulation.now).writes.count == 1)
     }
 
+    @Test func boundClaimsSaySinceWhenTheyAreUnused() throws {
+        var simulation = Simulation([ClaimProtectionController()])
+        let key = ObjectKey(namespace: "ns", name: "data")
+        func conditions() -> [CoreV1.PersistentVolumeClaimCondition] {
+            simulation.advance(by: .seconds(60))
+            simulation.settle()
+            return simulation.world.get(CoreV1.PersistentVolumeClaim.self, key)?.status.conditions ?? []
+        }
+        simulation.create(CoreV1.PersistentVolumeClaim(metadata: .init(name: "data", namespace: "ns")))
+        #expect(conditions().isEmpty)
+        simulation.change(CoreV1.PersistentVolumeClaim.self, key) { $0.status.phase = .bound }
+        #expect(conditions().map(\.reason) == ["NoPodsUsingPVC"])
+        var pod = self.pod("p")
+        pod.spec.volumes = [CoreV1.Volume { $0.volumeSource.persistentVolumeClaim = .init(claimName: "data") }]
+        simulation.create(pod)
+        #expect(conditions().map(\.status) == [.false])
+        simulation.change(CoreV1.Pod.self, ObjectKey(pod.metadata)) { $0.status.phase = .succeeded }
+        let ended = conditions()
+        #expect(ended.map(\.status) == [.true])
+        #expect(ended.first?.lastTransitionTime == MetaV1.Time(simulation.now))
+        simulation.delete(CoreV1.Pod.resource, ObjectKey(pod.metadata))
+        #expect(conditions() == ended)
+    }
+
     @Test func claimsStayWhileAPodUsesThem() {
         var simulation = Simulation([ClaimProtectionController()])
         let key = ObjectKey(namespace: "ns", name: "data")

@@ -310,6 +310,33 @@ struct StatefulSetTests {
         #expect(self.images(simulation) == ["db:1", "db:2", "db:2", "db:2", "db:2"])
     }
 
+    @Test func aParallelSetReplacesItsBrokenPodFirst() {
+        var simulation = self.simulation(
+            self.set {
+                $0.spec.podManagementPolicy = "Parallel"
+                $0.spec.updateStrategy.rollingUpdate = .init { $0.maxUnavailable = IntStr.IntOrString(1) }
+            }
+        )
+        simulation.run()
+        simulation.change(CoreV1.Pod.self, ObjectKey(namespace: "default", name: "db-0")) { $0.status.conditions = [] }
+        simulation.change(AppsV1.StatefulSet.self, self.key) { $0.spec.template.spec.containers[0].image = "db:2" }
+        simulation.settle()
+        #expect(self.images(simulation) == ["db:2", "db:1", "db:1"])
+        simulation.run()
+        #expect(self.images(simulation) == ["db:2", "db:2", "db:2"])
+    }
+
+    @Test func theDefaultOfMaxUnavailableReplacesNoPod() {
+        var simulation = self.simulation(self.set())
+        simulation.run()
+        let pods = simulation.world.list(CoreV1.Pod.self)
+        simulation.change(AppsV1.StatefulSet.self, self.key) {
+            $0.spec.updateStrategy.rollingUpdate = .init { $0.maxUnavailable = IntStr.IntOrString(1) }
+        }
+        simulation.run()
+        #expect(simulation.world.list(CoreV1.Pod.self) == pods)
+    }
+
     @Test func ordinalsBeginWhereTheyAreTold() {
         var simulation = self.simulation(self.set())
         simulation.run()

@@ -9,7 +9,7 @@ import Wire
 @testable import Controllers
 
 struct StorageMigrationTests {
-    private typealias Migration = StorageMigrationV1beta1.StorageVersionMigration
+    private typealias Migration = StorageMigrationV1.StorageVersionMigration
     private typealias Definition = APIExtensionsV1.CustomResourceDefinition
 
     private let widgets = GroupVersionResource(group: "example.com", version: "v2", resource: "widgets")

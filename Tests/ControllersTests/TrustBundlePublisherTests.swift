@@ -5,7 +5,7 @@ import Testing
 import Wire
 
 struct TrustBundlePublisherTests {
-    private typealias Bundle = CertificatesV1beta1.ClusterTrustBundle
+    private typealias Bundle = CertificatesV1.ClusterTrustBundle
 
     @Test func theSignerHasOneBundleWithTheAuthority() throws {
         var simulation = Simulation([TrustBundlePublisher(rootCAPEM: "ours")])

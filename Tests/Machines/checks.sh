@@ -412,7 +412,7 @@ has_event() { mctl events --for "$1" | grep "$2"; }
 
 moves_the_iscsi_disk() {
     creates_pod iscsi-one one 'persistentVolumeClaim: {claimName: disk}'
-    eventually has_event pod/iscsi-one Multi-Attach
+    eventually has_event pod/iscsi-one 'Waiting for detach'
     has_no_iscsi_session
     timeout 240 mctl delete pod iscsi-two
     eventually is_ready pod/iscsi-one

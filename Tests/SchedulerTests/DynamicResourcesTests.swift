@@ -203,7 +203,11 @@ final class DynamicResourcesTests {
         (["count: 3"], "constraints: [{matchAttribute: d.io/numa}]", Self.shortage),
         ([""], "constraints: [{matchAttribute: e.io/numa}]", Self.shortage),
         (["count: 5"], "", Self.shortage),
-        (["count: 33"], "", "\(Self.error)claim ns/a: number of requested devices 33 exceeds the claim limit of 32"),
+        (
+            ["", "count: 32"], "",
+            "\(Self.error)claim ns/a, request r1: adding 32 devices exceeds the claim limit of 32, "
+                + "with 1 already accounted for"
+        ),
         (["", "count: 2"], "constraints: [{distinctAttribute: d.io/numa}]", "n2: r0=p/d0 r1=p/d1 r1=p/d2"),
         (["count: 4"], "constraints: [{distinctAttribute: d.io/numa}]", Self.shortage),
         (
@@ -246,7 +250,7 @@ final class DynamicResourcesTests {
 
     @Test func aTaintRuleKeepsRequestsWithoutItsTolerationAway() throws {
         try self.publish([0, 0, 0])
-        let rule: ResourceV1beta2.DeviceTaintRule = try Self.parse(
+        let rule: ResourceV1.DeviceTaintRule = try Self.parse(
             "{spec: {deviceSelector: {device: d0}, taint: {key: k, effect: NoSchedule}}}"
         )
         self.machine.devicesChanged { $0.devices.inventory.taintRules["r"] = rule }
@@ -335,6 +339,14 @@ final class DynamicResourcesTests {
         #expect(self.next() == "2 cannot schedule extended resource claim. deletion of ResourceClaim completed")
         self.machine.claimChanged(ObjectKey(claim.metadata), to: nil, now: self.now)
         #expect(self.next() == "n2: container-0-request-0=p/d0")
+    }
+
+    @Test func allDevicesIncludeThoseThatOthersHaveUsedUp() throws {
+        try self.publish([0, 1], each: "allowMultipleAllocations: true, capacity: {m: {value: '8'}}")
+        try self.ask("a")
+        _ = self.finish(self.step())
+        try self.ask("b", ["allocationMode: All"])
+        #expect([self.next(), self.next()] == ["bind a to n2", Self.shortage])
     }
 
     @Test func aNegativeShareMakesNoRoom() throws {

@@ -64,7 +64,8 @@ struct PreemptionTests {
         #expect(self.victims(self.pod("new", priority: 100, cpu: "3"), cluster) == ["n1/old", "n1/young"])
         #expect(self.victims(self.pod("new", priority: 10, cpu: "4"), cluster).isEmpty)
         let message = self.message(self.pod("new", priority: 100), cluster)
-        #expect(message == "0/1 nodes are available: 1 Insufficient cpu. no new claims to deallocate")
+        let plan = "found a potential placement for pod on node n1, preempting 1 victims"
+        #expect(message == "0/1 nodes are available: 1 Insufficient cpu. preemption: \(plan)")
     }
 
     @Test func podsThatABudgetKeepsStayIfOthersCanGo() {

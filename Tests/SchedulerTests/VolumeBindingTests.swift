@@ -110,6 +110,45 @@ struct VolumeBindingTests {
         #expect(self.decide(cluster) == .node("n3"))
     }
 
+    @Test func aDriverCanKeepPodsFromNodesThatLackIt() {
+        let cluster = Self.cluster()
+        cluster.volumes.classes["local"] = Self.storageClass(provisioner: "csi.example")
+        cluster.volumes.set(Self.claim, Self.key)
+        #expect(self.decide(cluster).message.isEmpty)
+        cluster.volumes.drivers["csi.example"] = .init { $0.spec.preventPodSchedulingIfMissing = true }
+        #expect(self.decide(cluster).message.contains(": 3 csi.example CSI driver is not installed on the node."))
+        cluster.setVolumeLimits(.init { $0.spec.drivers = [.init { $0.name = "csi.example" }] }, named: "n2")
+        #expect(self.decide(cluster) == .node("n2"))
+    }
+
+    @Test(arguments: [false, true]) func nodesAreScoredByTheirStorage(isProvisioned: Bool) throws {
+        let cluster = Self.cluster()
+        var claim = Self.claim
+        claim.spec.resources.requests["storage"] = Resource.Quantity(Quantity(10))
+        cluster.volumes.set(claim, Self.key)
+        cluster.volumes.classes["local"] = Self.storageClass(provisioner: "csi.example")
+        cluster.volumes.classes["local"]?.metadata.name = "local"
+        cluster.volumes.drivers["csi.example"] = .init { $0.spec.storageCapacity = isProvisioned }
+        for (node, bytes) in [("n1", 20), ("n2", 100), ("n3", 10)] as [(String, Int64)] {
+            var volume = Self.volume(node, on: node)
+            volume.spec.capacity["storage"] = Resource.Quantity(Quantity(bytes))
+            if !isProvisioned { cluster.volumes.set(volume, named: node) }
+            cluster.volumes.capacities[ObjectKey(name: node)] = .init {
+                $0.storageClassName = "local"
+                $0.capacity = volume.spec.capacity["storage"]
+                $0.nodeTopology = MetaV1.LabelSelector { $0.matchLabels = ["kubernetes.io/hostname": node] }
+            }
+        }
+        let nodes = ["n1", "n2", "n3"].compactMap { cluster.node($0)?.slot }
+        #expect(StorageCapacityScore.scores(of: nodes, cluster.cycle(for: Self.pod.pod).input) == [50, 90, 0])
+        #expect(self.decide(cluster) == .node("n2"))
+        let shape = "[{utilization: 0, score: 0}, {utilization: 100, score: 10}]"
+        let plugin = "{name: VolumeBinding, args: {shape: \(shape)}}"
+        let settings = try SchedulerSettings(fields: "profiles: [{pluginConfig: [\(plugin)]}]")
+        let packing = try #require(settings.profiles[SchedulingProfile.defaultName])
+        #expect(Decision(about: Self.pod.pod, in: cluster, profile: packing) == .node("n3"))
+    }
+
     @Test func provisionerMakesVolumesAnywhereButStaysWithTheNodeChosen() {
         let cluster = Self.cluster()
         cluster.volumes.classes["local"] = Self.storageClass(provisioner: "csi.example.com")

@@ -138,7 +138,8 @@ def observe(node):
         name, status = claim["metadata"]["name"], claim["status"]
         if name in having("offline") + having("online"):
             lines[name].add(" ".join(["claim:", status["capacity"]["storage"], *status.get("allocatedResourceStatuses", {}).values()]))
-            lines[name].update(f"condition: {each['type']} {each.get('message', '')}".strip() for each in status.get("conditions", []))
+            conditions = [each for each in status.get("conditions", []) if each["type"] != "Unused"]
+            lines[name].update(f"condition: {each['type']} {each.get('message', '')}".strip() for each in conditions)
     for event in node.get(path_of("Event", NAMESPACE))["items"]:
         subject = event["involvedObject"]
         if event["reason"] in EVENTS:

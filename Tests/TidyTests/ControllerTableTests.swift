@@ -4,7 +4,7 @@ import Testing
 
 /// The table of controllers in `Sources/Components/Controllers/README.md`.
 struct ControllerTableTests {
-    /// The names that kube-controller-manager 1.36 takes for `--controllers`, without their suffix.
+    /// The names that kube-controller-manager 1.37 takes for `--controllers`, without their suffix.
     private static let upstream = """
         bootstrap-signer certificatesigningrequest-approving certificatesigningrequest-cleaner
         certificatesigningrequest-signing cloud-node-lifecycle clusterrole-aggregation cronjob daemonset deployment

@@ -110,7 +110,10 @@ package struct ControllerManager: Sendable {
             AttributesClassProtectionController(), ClusterRoleAggregationController(), AccountTokenController(),
             CertificateApprovalController(), CertificateCleaner(),
             AdmissionPolicyStatusController(), DisruptionController(), StaleDisruptionController(),
-            HorizontalPodAutoscalerController(period: self.configuration.autoscalerPeriod),
+            HorizontalPodAutoscalerController(
+                period: self.configuration.autoscalerPeriod,
+                scalesToZero: self.configuration.features.has(.hpaScaleToZero)
+            ),
             NodeTTLController(), LegacyTokenCleaner(),
         ]
         controllers += [ResourceClaimController(), ResourceClaimCleaner()]
@@ -125,6 +128,7 @@ package struct ControllerManager: Sendable {
             controllers.append(DeviceTaintEvictionController(hasRules: hasRules))
             if hasRules { controllers.append(DeviceTaintRuleController()) }
         }
+        if self.configuration.features.has(.podCertificateRequest) { controllers.append(PodCertificateCleaner()) }
         if self.configuration.features.has(.clusterTrustBundle), !self.configuration.rootCAPEM.isEmpty {
             controllers.append(TrustBundlePublisher(rootCAPEM: self.configuration.rootCAPEM))
         }
@@ -179,6 +183,7 @@ enum ControllerAccount {
         JobOrphanController.name: "job-controller",
         NodeIPAMController.name: "node-controller",
         NodeRouteController.name: "route-controller",
+        PodCertificateCleaner.name: "podcertificaterequestcleaner",
         PodGarbageController.name: "pod-garbage-collector",
         ResourceClaimCleaner.name: "resource-claim-controller",
         ResourceClaimController.name: "resource-claim-controller",

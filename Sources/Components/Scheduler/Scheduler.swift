@@ -190,7 +190,7 @@ package final class Scheduler: Sendable {
             machine.devicesChanged { $0.devices.inventory.replace(change.old, by: change.new) }
         }
         guard self.configuration.settings.features.has(.draDeviceTaintRules) else { return }
-        typealias Rule = ResourceV1beta2.DeviceTaintRule
+        typealias Rule = ResourceV1.DeviceTaintRule
         self.observe(Rule.resource) { (machine, change: Change<Rule>) in
             machine.devicesChanged { $0.devices.inventory.taintRules[change.key.name] = change.new }
         }
@@ -465,7 +465,7 @@ package final class Scheduler: Sendable {
     private func create(_ planned: ResourceV1.ResourceClaim) async throws -> ResourceV1.ResourceClaim {
         var claim = planned
         var status = "failure"
-        defer { self.metrics.claimCreations.add(to: [status]) }
+        defer { self.metrics.claimCreations.add(to: ["false", "", "Pod", status]) }
         claim.metadata.name = ""
         claim = try await self.configuration.client.create(claim)
         status = "success"

@@ -49,7 +49,6 @@ struct SchedulerMachine: ~Copyable {
         self.settings = settings
         self.queue = SchedulingQueue(backoff: settings.backoff)
         self.random = SeededGenerator(seed: seed)
-        self.cluster.devices.classes.backExtendedResources = settings.features.has(.draExtendedResource)
     }
 
     var cacheSizes: [(type: String, count: Int)] { self.cluster.sizes }

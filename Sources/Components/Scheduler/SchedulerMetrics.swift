@@ -25,9 +25,9 @@ struct SchedulerMetrics: Sendable {
             bounds: bounds
         )
         self.claimCreations = registry.counter(
-            "scheduler_resourceclaim_creates_total",
+            "dynamic_resource_allocation_resourceclaim_creates_total",
             help: "ResourceClaims created for extended resources, by result.",
-            labels: ["status"]
+            labels: ["admin_access", "owner_api_group", "owner_api_kind", "status"]
         )
         self.attempts = registry.counter(
             "scheduler_schedule_attempts_total",

@@ -26,6 +26,10 @@ struct SchedulingCycle {
 
         /// The message of the FailedScheduling event.
         var message: String {
+            if case .candidates(let all) = self.preemption, let best = PreemptionCandidate.best(of: all) {
+                let plan = "on node \(best.node), preempting \(best.victims.count) victims"
+                return "\(self.reasons) preemption: found a potential placement for pod \(plan)"
+            }
             let verdict = self.claimVerdict.map { " \($0)" }
             guard case .refused(let reason, _) = self.preemption else { return self.reasons + (verdict ?? "") }
             return "\(self.reasons)\(verdict.map { $0 + "," } ?? "") preemption: \(reason)"

@@ -5,9 +5,13 @@ internal import KubernetesClient
 
 /// One reconciliation of a HorizontalPodAutoscaler: the desired size, with its conditions and events. Pure.
 struct AutoscalerPass: Sendable {
+    private static let disabledReason = "ScalingDisabled"
+
     let autoscaler: AutoscalingV2.HorizontalPodAutoscaler
     let now: Instant
     private let period: Duration
+    /// The gate `HPAScaleToZero`.
+    private let scalesToZero: Bool
     private(set) var scale = AutoscalingV1.Scale()
     private var status: AutoscalingV2.HorizontalPodAutoscalerStatus
     private var events: [EventNote] = []
@@ -17,19 +21,24 @@ struct AutoscalerPass: Sendable {
     var key: ObjectKey { ObjectKey(self.autoscaler.metadata) }
     var current: Int { Int(self.scale.spec.replicas) }
 
-    init(_ autoscaler: AutoscalingV2.HorizontalPodAutoscaler, now: Instant, period: Duration) {
+    init(_ autoscaler: AutoscalingV2.HorizontalPodAutoscaler, now: Instant, period: Duration, scalesToZero: Bool) {
         self.autoscaler = autoscaler
         self.status = autoscaler.status
         self.now = now
         self.period = period
+        self.scalesToZero = scalesToZero
     }
 
     /// Returns the pass with the target's scale filled in.
-    func reading(_ scale: AutoscalingV1.Scale, in resource: GroupVersionResource) -> AutoscalerPass {
+    /// - Parameter lastSize: the size that this process has last given the target, which the status lacks if its write
+    ///   failed.
+    func reading(_ scale: AutoscalingV1.Scale, in resource: GroupVersionResource, lastSize: Int?) -> AutoscalerPass {
         var pass = self
         pass.scale = scale
         pass.resource = resource
         pass.status.currentReplicas = scale.spec.replicas
+        pass.status.observedGeneration = self.autoscaler.metadata.generation
+        if pass.current == 0, lastSize == 0 || self.wasAtZeroInEarlierBuild { pass.setScaledToZero(true) }
         pass.set(
             .ableToScale,
             to: true,
@@ -39,19 +48,38 @@ struct AutoscalerPass: Sendable {
         return pass
     }
 
-    /// Returns the finished pass if the target is scaled to zero or outside the replica range, so that no metric
+    /// True for a status in which a build without the ScaledToZero condition wanted no replicas, and went on scaling.
+    private var wasAtZeroInEarlierBuild: Bool {
+        let status = self.autoscaler.status
+        guard self.autoscaler.spec.minReplicas == 0, status.desiredReplicas == 0,
+            let active = status.conditions.first(where: { $0.type == .scalingActive })
+        else { return false }
+        return active.status == .true || (status.currentReplicas == 0 && active.reason != Self.disabledReason)
+    }
+
+    /// True if a target without replicas may get some. One that somebody else has scaled to zero stays there.
+    private var mayScaleFromZero: Bool {
+        let spec = self.autoscaler.spec
+        let isOwnZero = self.status.conditions.contains { $0.type == .scaledToZero && $0.status == .true }
+        let isMeasurable = spec.metrics.contains { $0.object != nil || $0.external != nil }
+        return self.scalesToZero && isOwnZero && (spec.minReplicas != 0 || isMeasurable)
+    }
+
+    /// Returns the finished pass if the target must stay at zero or is outside the replica range, so that no metric
     /// matters.
     func outsideOfRange() -> AutoscalerPass? {
         let least = Int(self.autoscaler.spec.minReplicas ?? 1)
         let most = Int(self.autoscaler.spec.maxReplicas)
         var pass = self
         pass.status.currentMetrics = []
-        if self.current == 0, least > 0 {
+        if self.current == 0 {
+            if self.mayScaleFromZero { return nil }
+            if !self.scalesToZero { pass.setScaledToZero(false) }
             pass.status.desiredReplicas = 0
             pass.set(
                 .scalingActive,
                 to: false,
-                reason: "ScalingDisabled",
+                reason: Self.disabledReason,
                 "scaling is disabled since the replica count of the target is zero"
             )
         } else if self.current > most {
@@ -112,14 +140,16 @@ struct AutoscalerPass: Sendable {
         let limit = outcome.limit ?? .withinRange
         self.set(.ableToScale, to: true, reason: outcome.stabilization.reason, outcome.stabilization.message)
         self.set(.scalingLimited, to: outcome.limit != nil, reason: limit.reason, limit.message)
-        guard outcome.replicas != self.current else {
-            self.status.desiredReplicas = Int32(outcome.replicas)
+        // A policy in percent allows no step up from zero, but the minimum may have been raised meanwhile.
+        let replicas = max(outcome.replicas, Int(self.autoscaler.spec.minReplicas ?? 1))
+        guard replicas != self.current else {
+            self.status.desiredReplicas = Int32(replicas)
             return
         }
         let reason =
             proposal.replicas > self.current
             ? "\(proposal.name) above target" : proposal.replicas < self.current ? "All metrics below target" : ""
-        self.rescaling = (outcome.replicas, reason)
+        self.rescaling = (replicas, reason)
     }
 
     func failing(toGetScale cause: String) -> Reconciliation {
@@ -152,8 +182,8 @@ struct AutoscalerPass: Sendable {
     }
 
     func failing(selector: LabelSelector, sharedBy autoscalers: [ObjectKey]) -> Reconciliation {
-        let names = autoscalers.map { "\($0.namespace)/\($0.name)" }.joined(separator: " ")
-        let text = "pods by selector \(selector.description) are controlled by multiple HPAs: [\(names)]"
+        let names = autoscalers.prefix(2).map { "\($0.namespace)/\($0.name)" }.joined(separator: " ")
+        let text = "pods by selector \(selector.description) are controlled by more than one HPA (e.g. [\(names)])"
         var pass = self
         for reason in ["AmbiguousSelector", "FailedComputeMetricsReplicas"] { pass.warn(reason, text) }
         pass.set(.scalingActive, to: false, reason: "AmbiguousSelector", text)
@@ -161,7 +191,7 @@ struct AutoscalerPass: Sendable {
     }
 
     /// The writes of this pass.
-    /// - Parameter didRescale: called with the change in replicas once the scale has been written.
+    /// - Parameter didRescale: called with the new number of replicas once the scale has been written.
     func reconciliation(didRescale: @escaping @Sendable (Int) -> Void) -> Reconciliation {
         var result = Reconciliation()
         result.events = self.events
@@ -190,7 +220,7 @@ struct AutoscalerPass: Sendable {
             ]
         }
         result.conclusion = { failure in
-            if failure == nil, let replicas = self.rescaling?.replicas { didRescale(replicas - self.current) }
+            if failure == nil, let replicas = self.rescaling?.replicas { didRescale(replicas) }
             var autoscaler = self.autoscaler
             autoscaler.status = self.finalStatus(failure: failure?.description)
             return autoscaler.status == self.autoscaler.status ? nil : .updateStatus(autoscaler).tolerating(.notFound)
@@ -215,10 +245,22 @@ struct AutoscalerPass: Sendable {
                 reason: "SucceededRescale",
                 "the HPA controller was able to update the target scale to \(replicas)"
             )
+            pass.setScaledToZero(replicas == 0)
             pass.status.desiredReplicas = Int32(replicas)
             pass.status.lastScaleTime = MetaV1.Time(self.now)
         }
         return pass.status
+    }
+
+    /// Sets the ScaledToZero condition, or removes it if its gate is off.
+    private mutating func setScaledToZero(_ isTrue: Bool) {
+        guard self.scalesToZero else { return self.status.conditions.removeAll { $0.type == .scaledToZero } }
+        self.set(
+            .scaledToZero,
+            to: isTrue,
+            reason: isTrue ? "ScaledToZero" : "NotScaledToZero",
+            "the HPA controller \(isTrue ? "scaled" : "did not scale") the workload to zero"
+        )
     }
 
     private mutating func warn(_ reason: String, _ message: String) {

@@ -16,13 +16,20 @@ package final class HorizontalPodAutoscalerController: Controller {
     struct Memory: Sendable {
         var history: ScaleHistory
         var selector: LabelSelector?
+        /// The number of replicas of the last rescaling.
+        var lastSize: Int?
     }
 
     private let period: Duration
+    private let scalesToZero: Bool
     private let memories = Mutex<[ObjectKey: Memory]>([:])
 
     /// Makes a controller that looks at each autoscaler once a `period`.
-    package init(period: Duration = defaultPeriod) { self.period = period }
+    /// - Parameter scalesToZero: the gate `HPAScaleToZero`.
+    package init(period: Duration = defaultPeriod, scalesToZero: Bool = true) {
+        self.period = period
+        self.scalesToZero = scalesToZero
+    }
 
     package var watches: [Watch<ObjectKey>] {
         [
@@ -44,7 +51,7 @@ package final class HorizontalPodAutoscalerController: Controller {
             return Reconciliation()
         }
         let reference = autoscaler.spec.scaleTargetRef
-        let pass = AutoscalerPass(autoscaler, now: now, period: self.period)
+        let pass = AutoscalerPass(autoscaler, now: now, period: self.period, scalesToZero: self.scalesToZero)
         guard let resource = Self.resource(of: reference, world) else {
             let group = GroupVersionKind(apiVersion: reference.apiVersion, kind: reference.kind).group
             return pass.failing(toGetScale: "no matches for kind \"\(reference.kind)\" in group \"\(group)\"")
@@ -58,7 +65,8 @@ package final class HorizontalPodAutoscalerController: Controller {
             switch answers[0].scale {
             case .failure(let error): return pass.failing(toGetScale: "\(error)")
             case .success(let scale):
-                return self.reconcile(pass.reading(scale, in: resource), pods: pods, described: described)
+                let start = pass.reading(scale, in: resource, lastSize: self.memories.withLock { $0[key]?.lastSize })
+                return self.reconcile(start, pods: pods, described: described)
             }
         }
     }
@@ -102,8 +110,11 @@ package final class HorizontalPodAutoscalerController: Controller {
     }
 
     private func conclude(_ pass: AutoscalerPass) -> Reconciliation {
-        pass.reconciliation { change in
-            self.memories.withLock { $0[pass.key]?.history.didRescale(by: change, now: pass.now) }
+        pass.reconciliation { replicas in
+            self.memories.withLock {
+                $0[pass.key]?.history.didRescale(by: replicas - pass.current, now: pass.now)
+                $0[pass.key]?.lastSize = replicas
+            }
         }
     }
 

@@ -208,7 +208,7 @@ struct MetricQuery: Sendable {
             return try self.items(answer, of: "custom")
         } catch {
             throw Failure(
-                "unable to get metric \(metric.name): \(object.kind) on \(self.namespace) \(object.name)/\(error)"
+                "unable to get metric \(metric.name) on \(object.kind) \(self.namespace)/\(object.name): \(error)"
             )
         }
     }

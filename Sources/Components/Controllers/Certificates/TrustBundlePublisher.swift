@@ -7,7 +7,7 @@ package import KubernetesClient
 
 /// Publishes the API server's CA as the one ClusterTrustBundle of its signer (KEP-3257).
 package struct TrustBundlePublisher: Controller {
-    private typealias Bundle = CertificatesV1beta1.ClusterTrustBundle
+    private typealias Bundle = CertificatesV1.ClusterTrustBundle
 
     package static let name = "kube-apiserver-serving-clustertrustbundle-publisher"
     private static let signer = "kubernetes.io/kube-apiserver-serving"

@@ -36,9 +36,9 @@ package struct DeviceTaintEvictionController: Controller {
         }
         let watches = [.objects(ResourceV1.ResourceClaim.self, indexes: [Self.claimsByPool]), slices, pods]
         guard self.hasRules else { return watches }
-        let rules = Watch<ObjectKey>(ResourceV1beta2.DeviceTaintRule.resource) { change, world in
-            let old = change.old.map(ResourceV1beta2.DeviceTaintRule.init)
-            let new = change.new.map(ResourceV1beta2.DeviceTaintRule.init)
+        let rules = Watch<ObjectKey>(ResourceV1.DeviceTaintRule.resource) { change, world in
+            let old = change.old.map(ResourceV1.DeviceTaintRule.init)
+            let new = change.new.map(ResourceV1.DeviceTaintRule.init)
             guard old?.spec != new?.spec else { return [] }
             return world.list(ResourceV1.ResourceClaim.self).map { ObjectKey($0.metadata) }
         }
@@ -65,7 +65,7 @@ package struct DeviceTaintEvictionController: Controller {
     }
 
     private func evictionTime(of claim: ResourceV1.ResourceClaim, _ world: borrowing World) -> Instant? {
-        var rules: [ResourceV1beta2.DeviceTaintRule] = []
+        var rules: [ResourceV1.DeviceTaintRule] = []
         if self.hasRules { rules = world.list() }
         var moments: [Instant] = []
         for used in claim.allocatedDevices {

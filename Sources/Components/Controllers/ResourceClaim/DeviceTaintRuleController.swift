@@ -16,16 +16,16 @@ package struct DeviceTaintRuleController: Controller {
     package var watches: [Watch<ObjectKey>] {
         // A pod that has ended leaves its claims, so these report the progress.
         let claims = Watch<ObjectKey>(ResourceV1.ResourceClaim.resource) { _, world in
-            world.list(ResourceV1beta2.DeviceTaintRule.self).map { ObjectKey($0.metadata) }
+            world.list(ResourceV1.DeviceTaintRule.self).map { ObjectKey($0.metadata) }
         }
         return [
-            .objects(ResourceV1beta2.DeviceTaintRule.self), claims, .reading(ResourceV1.ResourceSlice.self),
+            .objects(ResourceV1.DeviceTaintRule.self), claims, .reading(ResourceV1.ResourceSlice.self),
             .reading(CoreV1.Pod.self),
         ]
     }
 
     package func reconcile(_ key: ObjectKey, _ world: borrowing World, now: Instant) -> Reconciliation {
-        guard let rule = world.get(ResourceV1beta2.DeviceTaintRule.self, key) else { return Reconciliation() }
+        guard let rule = world.get(ResourceV1.DeviceTaintRule.self, key) else { return Reconciliation() }
         let generation = rule.metadata.generation
         let old = rule.status.conditions.first { $0.type == Self.conditionType && $0.observedGeneration == generation }
         var new = MetaV1.Condition {
@@ -58,12 +58,12 @@ package struct DeviceTaintRuleController: Controller {
     }
 
     /// The number of allocated devices that a rule selects, and the pods that it evicts with the effect `NoExecute`.
-    private static func reach(of rule: ResourceV1beta2.DeviceTaintRule, _ world: borrowing World) -> (
+    private static func reach(of rule: ResourceV1.DeviceTaintRule, _ world: borrowing World) -> (
         devices: Int, pods: Set<ObjectKey>
     ) {
         var devices = 0
         var pods = Set<ObjectKey>()
-        var taint = rule.deviceTaint
+        var taint = rule.spec.taint
         taint.effect = .noExecute
         for claim in world.list(ResourceV1.ResourceClaim.self) {
             let selected = claim.allocatedDevices.filter {
@@ -76,7 +76,7 @@ package struct DeviceTaintRuleController: Controller {
         return (devices, pods)
     }
 
-    private static func preview(of rule: ResourceV1beta2.DeviceTaintRule, _ world: borrowing World) -> String {
+    private static func preview(of rule: ResourceV1.DeviceTaintRule, _ world: borrowing World) -> String {
         let (allocated, pods) = Self.reach(of: rule, world)
         var published = 0
         for spec in ResourceV1.ResourceSlice.current(world.list()).map(\.spec) {

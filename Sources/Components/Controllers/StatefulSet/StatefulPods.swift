@@ -92,6 +92,7 @@ struct StatefulPods {
     /// Replaces the outdated pod with the highest ordinal. The next one follows once the replacement exists.
     private func update() -> [Write] {
         guard self.set.spec.updateStrategy.type != .onDelete else { return [] }
+        // A set that was stored without the default keeps its former rule, so that an upgrade deletes none of its pods.
         if let most = self.set.spec.updateStrategy.rollingUpdate?.maxUnavailable {
             return self.update(maxUnavailable: max(1, most.scaled(of: self.wanted.count, roundUp: false) ?? 1))
         }
@@ -114,7 +115,7 @@ struct StatefulPods {
         for (number, pod) in pods where number >= self.wanted.lowerBound + self.partition {
             guard self.revision(of: pod) != self.updateRevision, !pod.metadata.isDeleting else { continue }
             if self.isAvailable(pod) {
-                guard budget > 0 else { break }
+                guard budget > 0 else { continue }
                 budget -= 1
             }
             writes.append(self.delete(pod))

@@ -66,9 +66,9 @@ package struct VolumeAttachmentController: Controller {
             }
             let state =
                 users.isEmpty
-                ? "exclusively attached to one node and can't be attached to another"
+                ? "exclusively attached to one node, waiting on detach before it can be attached to another node"
                 : "used by " + users.joined(separator: " and ")
-            return self.failure("Multi-Attach error", "Volume is already \(state)")
+            return self.failure("Waiting for detach", "Volume is already \(state)")
         }
     }
 

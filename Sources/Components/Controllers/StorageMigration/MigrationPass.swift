@@ -13,7 +13,7 @@ struct MigrationPass: Sendable {
     /// The most bytes of an error in a condition, whose message has a limit.
     private static let errorBytesMax = 4096
 
-    let migration: StorageMigrationV1beta1.StorageVersionMigration
+    let migration: StorageMigrationV1.StorageVersionMigration
     let resource: GroupVersionResource
     let now: Instant
 
@@ -50,7 +50,8 @@ struct MigrationPass: Sendable {
             }
             guard next == nil else { return self.start(at: next) }
             let reason = "StorageVersionMigrationSucceeded"
-            return Reconciliation([self.migration.setting(.succeeded, reason: reason, now: self.now)])
+            let end = self.migration.setting(.succeeded, reason: reason, message: "Migration completed", now: self.now)
+            return Reconciliation([end])
         }
     }
 

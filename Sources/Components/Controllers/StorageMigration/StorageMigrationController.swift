@@ -8,7 +8,7 @@ internal import KubernetesClient
 /// Carries out StorageVersionMigrations (KEP-4192). The work key is the resource, so that its migrations run one after
 /// the other.
 struct StorageMigrationController: Controller {
-    typealias Migration = StorageMigrationV1beta1.StorageVersionMigration
+    typealias Migration = StorageMigrationV1.StorageVersionMigration
     private typealias Definition = APIExtensionsV1.CustomResourceDefinition
 
     static let name = "storage-version-migrator-controller"
@@ -97,7 +97,7 @@ struct StorageMigrationController: Controller {
     }
 }
 
-extension StorageMigrationV1beta1.StorageVersionMigration {
+extension StorageMigrationV1.StorageVersionMigration {
     fileprivate var hasEnded: Bool { self.isTrue(.succeeded) || self.isTrue(.failed) }
     fileprivate var creation: Instant { self.metadata.creationTimestamp.instant }
 
@@ -106,7 +106,7 @@ extension StorageMigrationV1beta1.StorageVersionMigration {
         _ stage: Stage,
         _ status: MetaV1.ConditionStatus = .true,
         reason: String,
-        message: String = "",
+        message: String,
         now: Instant
     ) -> Write {
         var migration = self

@@ -7,7 +7,7 @@ extension SchedulingProfile {
 
     private static let extensionPoints = [
         "multiPoint", "preEnqueue", "queueSort", "preFilter", "filter", "postFilter", "preScore", "score", "reserve",
-        "permit", "preBind", "bind", "postBind", "placementGenerate", "placementScore",
+        "permit", "preBind", "bind", "postBind", "placementGenerate", "placementScore", "podGroupPostFilter",
     ]
 
     /// Reads an element of `profiles`.
@@ -98,7 +98,8 @@ extension SchedulingProfile {
             try allow("resources")
             self.balancedResources = try Self.resources(field["resources"])?.map(\.name) ?? self.balancedResources
         case .volumeBinding:
-            try allow("bindTimeoutSeconds")
+            try allow("bindTimeoutSeconds", "shape")
+            if try !field["shape"].elements().isEmpty { self.storageShape = try Self.shape(field["shape"]) }
             self.bindTimeout = .seconds(try field["bindTimeoutSeconds"].integer(in: 0...Int(Int32.max)) ?? 600)
         case .dynamicResources:
             try allow("filterTimeout", "bindingTimeout")

@@ -27,6 +27,8 @@ struct SchedulingProfile: Sendable {
     var fitResources: [(name: String, weight: Int)] = [("cpu", 1), ("memory", 1)]
     var balancedResources = ["cpu", "memory"]
     var bindTimeout = Duration.seconds(600)
+    /// VolumeBinding's score for each utilization of storage from 0 to 100. By default, the most room wins.
+    var storageShape = (0...100).map { 100 - $0 }
     /// DynamicResources' `filterTimeout`; zero for none.
     var deviceSearchTimeout = Duration.seconds(10)
     /// The steps of a search for devices on one node. They stand for the timeout, because decisions read no clock,

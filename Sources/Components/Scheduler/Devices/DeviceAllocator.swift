@@ -42,12 +42,15 @@ struct DeviceAllocator {
             let options = try request.options.map { option throws(AllocationFailure) in
                 try Self.demand(for: option, ofClaim: request.claim, from: offers, in: state, steps: &steps)
             }
-            totals[request.claim] += options.map(\.count).min() ?? 0
+            let count = options.map(\.count).min() ?? 0
+            let held = totals[request.claim]
+            guard held + count <= ResourceClaims.devicesMax else {
+                let owner = "claim \(ObjectKey(self.claims[request.claim].metadata)), request \(request.name)"
+                let excess = "adding \(count) devices exceeds the claim limit of \(ResourceClaims.devicesMax)"
+                throw .error("\(owner): \(excess), with \(held) already accounted for")
+            }
+            totals[request.claim] += count
             demands.append(options)
-        }
-        for (claim, total) in zip(self.claims, totals) where total > ResourceClaims.devicesMax {
-            let excess = "number of requested devices \(total) exceeds the claim limit of \(ResourceClaims.devicesMax)"
-            throw .error("claim \(ObjectKey(claim.metadata)): \(excess)")
         }
         let counters = Dictionary(uniqueKeysWithValues: offers.flatMap { $0.pool.countersLeft(state.usage) })
         var search = DeviceSearch(demands, usage: state.usage, countersLeft: counters, steps: steps)
@@ -74,11 +77,12 @@ struct DeviceAllocator {
         do throws(AllocationFailure) {
             for device in offers.filter({ $0.pool.problem == nil }).flatMap(\.devices) {
                 let isFree = option.isAdmin || state.usage.admits(device)
-                guard isFree || takesAll, try option.selects(device, steps: &steps),
+                guard isFree || takesAll, try option.selects(device, steps: &steps) else { continue }
+                // A request for all devices also waits for those of which other claims have left too little.
+                if takesAll, device.share(for: option.capacity, besides: [:]) != nil { selected += 1 }
+                guard isFree, state.inventory.isTolerated(device, by: option.tolerations),
                     let share = device.share(for: option.capacity, besides: state.usage.consumed[device.id] ?? [:])
                 else { continue }
-                selected += 1
-                guard isFree, state.inventory.isTolerated(device, by: option.tolerations) else { continue }
                 let values = option.constraints.map { device.attribute($0.attribute) }
                 demand.candidates.append(DeviceSearch.Candidate(device: device, share: share, values: values))
             }

@@ -3,8 +3,6 @@ internal import Wire
 
 /// The DeviceClasses, with their compiled selectors and the extended resources that they stand for.
 final class DeviceClasses {
-    /// False if the feature gate DRAExtendedResource is off.
-    var backExtendedResources = true
     private var classes: [String: ResourceV1.DeviceClass] = [:]
     private var selections: [String: DeviceSelection] = [:]
     private var namesByResource: [String: String]?
@@ -28,9 +26,7 @@ final class DeviceClasses {
     /// The class whose devices provide an extended resource (KEP-5004).
     /// - Parameter node: if a device plugin provides the resource there, no class does.
     func name(backing resource: String, on node: NodeState? = nil) -> String? {
-        guard self.backExtendedResources, !self.classes.isEmpty, node?.extendedAllocatable[resource] ?? 0 == 0 else {
-            return nil
-        }
+        guard !self.classes.isEmpty, node?.extendedAllocatable[resource] ?? 0 == 0 else { return nil }
         let names = self.namesByResource ?? ResourceClaims.extendedResources(of: Array(self.classes.values))
         self.namesByResource = names
         return names[resource]

@@ -7,7 +7,7 @@ final class DeviceInventory {
     typealias Offer = (pool: DevicePool, devices: [PublishedDevice])
 
     /// The DeviceTaintRules, by name.
-    var taintRules: [String: ResourceV1beta2.DeviceTaintRule] = [:]
+    var taintRules: [String: ResourceV1.DeviceTaintRule] = [:]
     private var slices: [DevicePool.ID: [String: DevicePool.Slice]] = [:]
     /// The pools that were asked for since their slices last changed.
     private var pools: [DevicePool.ID: DevicePool] = [:]

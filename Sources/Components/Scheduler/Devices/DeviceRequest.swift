@@ -35,6 +35,7 @@ struct DeviceRequest {
 
     /// The place of its claim among the pod's.
     let claim: Int
+    let name: String
     /// The options, the most wanted first.
     private(set) var options: [Option] = []
 
@@ -47,6 +48,7 @@ struct DeviceRequest {
         firstConstraint: Int,
         classes: DeviceClasses
     ) throws(Rejection) {
+        self.name = request.name
         self.claim = place
         let owner = "claim \(ObjectKey(claim.metadata))"
         let exact = request.exactly.map { exact in

@@ -2,8 +2,8 @@
 enum SchedulerPlugin: String, CaseIterable, Sendable {
     case schedulingGates = "SchedulingGates"
     case prioritySort = "PrioritySort"
-    case nodeUnschedulable = "NodeUnschedulable"
     case nodeName = "NodeName"
+    case nodeUnschedulable = "NodeUnschedulable"
     case taintToleration = "TaintToleration"
     case nodeAffinity = "NodeAffinity"
     case nodePorts = "NodePorts"
@@ -49,13 +49,14 @@ enum SchedulerPlugin: String, CaseIterable, Sendable {
         case .taintToleration: (TaintScore.self, 3)
         case .nodeAffinity: (NodeAffinityScore.self, 2)
         case .nodeResourcesFit: (ResourceFitScore.self, 1)
+        case .volumeBinding: (StorageCapacityScore.self, 1)
         case .podTopologySpread: (TopologySpreadScore.self, 2)
         case .interPodAffinity: (PodAffinityScore.self, 2)
         case .dynamicResources: (DynamicResourcesScore.self, 2)
         case .balancedAllocation: (BalancedAllocationScore.self, 1)
         case .imageLocality: (ImageLocalityScore.self, 1)
         case .schedulingGates, .prioritySort, .nodeUnschedulable, .nodeName, .nodePorts, .volumeRestrictions,
-            .nodeVolumeLimits, .volumeBinding, .volumeZone, .defaultPreemption, .defaultBinder, .nodeDeclaredFeatures:
+            .nodeVolumeLimits, .volumeZone, .defaultPreemption, .defaultBinder, .nodeDeclaredFeatures:
             nil
         }
     }

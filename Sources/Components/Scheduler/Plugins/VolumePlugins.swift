@@ -37,31 +37,37 @@ struct VolumeRestrictionsFilter: Filter {
     }
 }
 
-/// NodeVolumeLimits: rules out nodes that would have more volumes of a CSI driver than their CSINode allows.
+/// NodeVolumeLimits: rules out nodes that would have more volumes of a CSI driver than their CSINode allows, or that
+/// lack a driver with `preventPodSchedulingIfMissing` (KEP-5030).
 struct VolumeLimitsFilter: Filter {
-    private let drivers: [(name: String, handles: Set<VolumeState.Handle>, limits: NodeMemo)]
+    /// The limit of a node that does not have the driver.
+    private static let missing = -1
+
+    private let drivers: [(name: String, handles: Set<VolumeState.Handle>, limits: NodeMemo, isRequired: Bool)]
     private let cluster: ClusterState
 
     init?(_ input: PluginInput) {
         let cluster = input.cluster
-        guard !input.pod.claims.isEmpty, !cluster.volumes.limits.isEmpty else { return nil }
+        guard !input.pod.claims.isEmpty else { return nil }
         let handles = input.pod.claims.compactMap { cluster.volumes.handle(ofClaim: $0.key) }
         self.cluster = cluster
-        self.drivers = Dictionary(grouping: handles, by: \.driver).map { driver, handles in
+        self.drivers = Dictionary(grouping: handles, by: \.driver).sorted { $0.key < $1.key }.map { driver, handles in
             let limits = cluster.memo(.volumeLimit(driver: driver)) { [unowned cluster] in
-                max(0, cluster.volumes.limits[$0.name]?[driver] ?? .max)
+                cluster.volumes.limits[$0.name]?[driver] ?? Int32(Self.missing)
             }
-            return (driver, Set(handles), limits)
+            let isRequired = cluster.volumes.drivers[driver]?.spec.preventPodSchedulingIfMissing == true
+            return (driver, Set(handles), limits, isRequired)
         }
     }
 
     func removeInfeasible(from nodes: inout [NodeSlot]) {
         let states = self.cluster.nodes
         let volumes = self.cluster.volumes
-        for (driver, handles, limits) in self.drivers {
+        for (driver, handles, limits, isRequired) in self.drivers {
             nodes.keep { slot in
-                let node = states[slot]
                 let limit = limits[slot]
+                guard limit != Self.missing else { return !isRequired }
+                let node = states[slot]
                 let attached = volumes.attachments[node.name] ?? [:]
                 // Most nodes are within the limit even if all their volumes are different ones of this driver.
                 if node.claims.counts.count + attached.count + handles.count <= limit { return true }
@@ -74,7 +80,11 @@ struct VolumeLimitsFilter: Filter {
         }
     }
 
-    func rejection(of node: NodeState) -> Rejection { Rejection("node(s) exceed max volume count", isFinal: false) }
+    func rejection(of node: NodeState) -> Rejection {
+        let lacking = self.drivers.first { $0.isRequired && $0.limits[node.slot] == Self.missing }
+        let reason = lacking.map { "\($0.name) CSI driver is not installed on the node" }
+        return Rejection(reason ?? "node(s) exceed max volume count", isFinal: false)
+    }
 }
 
 /// VolumeBinding: rules out nodes that cannot reach the pod's volumes, or where its waiting claims would find none.
@@ -108,6 +118,19 @@ struct VolumeBindingFilter: Filter {
             reasons.append("node(s) unavailable due to one or more pvc(s) bound to non-existent pv(s)")
         }
         return Rejection(reasons, isFinal: true)
+    }
+}
+
+/// VolumeBinding: scores nodes by how much of their storage the pod's waiting claims would take (KEP-4049).
+enum StorageCapacityScore: Score {
+    static func scores(of nodes: [NodeSlot], _ input: PluginInput) -> [Int]? {
+        guard !input.pod.claims.isEmpty, let claims = try? PodClaims(input.pod, input.cluster.volumes),
+            claims.waiting.contains(where: \.hasKnownCapacity)
+        else { return nil }
+        return nodes.map { slot in
+            let scores = claims.utilizations(on: input.cluster.nodes[slot]).map { input.profile.storageShape[$0] }
+            return scores.isEmpty ? 0 : Int((Double(scores.reduce(0, +)) / Double(scores.count)).rounded())
+        }
     }
 }
 

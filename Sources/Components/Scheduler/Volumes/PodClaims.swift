@@ -70,6 +70,23 @@ struct PodClaims {
         }
         return .success(plans)
     }
+
+    /// The percentage that the waiting claims would take of each class's storage on a node, in no order. Volumes that
+    /// are to be provisioned count only if no claim gets an existing one.
+    func utilizations(on node: NodeState) -> [Int] {
+        guard let plans = try? self.bindings(on: node).get() else { return [] }
+        let hasExisting = plans.contains { $0.volume != nil }
+        var classes: [String: (requested: Double, capacity: Double)] = [:]
+        for (waiting, plan) in zip(self.waiting, plans) {
+            guard let capacity = hasExisting ? plan.volume?.size : waiting.capacity(on: node) else { continue }
+            var sums = classes[waiting.claim.className] ?? (0, 0)
+            sums.requested += Double(waiting.size.value)
+            // Provisioned volumes of a class all come out of the same capacity.
+            sums.capacity = Double(capacity.value) + (hasExisting ? sums.capacity : 0)
+            classes[waiting.claim.className] = sums
+        }
+        return classes.values.map { $0.capacity > 0 ? Int(min(max($0.requested * 100 / $0.capacity, 0), 100)) : 100 }
+    }
 }
 
 /// A claim that gets its volume once its first pod has a node (WaitForFirstConsumer).
@@ -87,7 +104,7 @@ struct WaitingClaim {
     private let hasProvisioner: Bool
     private let allowedTopologies: [CoreV1.TopologySelectorTerm]
     /// The topologies with enough storage capacity for the PVC; nil if its driver does not report capacity.
-    private var roomy: [LabelSelector]?
+    private var roomy: [(nodes: LabelSelector, capacity: Quantity)]?
 
     init(_ claim: CoreV1.PersistentVolumeClaim, of storageClass: StorageV1.StorageClass, in state: VolumeState) {
         let size = claim.spec.resources.requests["storage"]?.amount ?? .zero
@@ -108,9 +125,10 @@ struct WaitingClaim {
         guard state.drivers[storageClass.provisioner]?.spec.storageCapacity == true else { return }
         self.roomy = state.capacities.values.compactMap { capacity in
             guard capacity.storageClassName == storageClass.metadata.name,
-                let room = capacity.maximumVolumeSize ?? capacity.capacity, room.amount >= size
+                let room = capacity.maximumVolumeSize ?? capacity.capacity, room.amount >= size,
+                let nodes = try? LabelSelector(capacity.nodeTopology)
             else { return nil }
-            return try? LabelSelector(capacity.nodeTopology)
+            return (nodes, (capacity.capacity ?? room).amount)
         }
     }
 
@@ -129,6 +147,9 @@ struct WaitingClaim {
     var fitsAnywhere: Bool {
         self.selectedNode == nil && self.hasProvisioner && self.allowedTopologies.isEmpty && self.roomy == nil
     }
+
+    /// True if it may get an existing volume, or its driver reports capacity.
+    var hasKnownCapacity: Bool { !self.volumes.isEmpty || self.roomy != nil }
 
     fileprivate func volume(on node: NodeState, besides taken: [String]) -> CoreV1.PersistentVolume? {
         let lists = self.byLabel.compactMap { key, places in node.labels[key].flatMap { places[$0] } } + [self.others]
@@ -151,6 +172,11 @@ struct WaitingClaim {
     }
 
     fileprivate func hasCapacity(on node: NodeState) -> Bool {
-        self.roomy?.contains { $0.matches(node.labels) } ?? true
+        self.roomy?.contains { $0.nodes.matches(node.labels) } ?? true
+    }
+
+    /// The largest sufficient capacity that a node reaches; nil if none is reported.
+    fileprivate func capacity(on node: NodeState) -> Quantity? {
+        self.roomy?.lazy.filter { $0.nodes.matches(node.labels) }.map(\.capacity).max()
     }
 }

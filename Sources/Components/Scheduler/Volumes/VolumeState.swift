@@ -19,7 +19,7 @@ struct VolumeState {
     var classes: [String: StorageV1.StorageClass] = [:]
     var drivers: [String: StorageV1.CSIDriver] = [:]
     var capacities: [ObjectKey: StorageV1.CSIStorageCapacity] = [:]
-    /// The volume limit of each driver, by node.
+    /// The volume limit of each driver that is installed, by node; `.max` for a driver without one.
     private(set) var limits: [String: [String: Int32]] = [:]
     /// The volumes of VolumeAttachments, by node and by the attachment's name.
     private(set) var attachments: [String: [String: String]] = [:]
@@ -47,9 +47,7 @@ struct VolumeState {
 
     /// Sets a node's volume limits. Call it through `ClusterState.setVolumeLimits`, whose memos depend on them.
     mutating func set(_ node: StorageV1.CSINode?, named name: String) {
-        let limits = (node?.spec.drivers ?? []).compactMap { driver in
-            driver.allocatable?.count.map { (driver.name, $0) }
-        }
+        let limits = (node?.spec.drivers ?? []).map { ($0.name, max(0, $0.allocatable?.count ?? .max)) }
         self.limits[name] = limits.isEmpty ? nil : Dictionary(limits, uniquingKeysWith: min)
     }
 
