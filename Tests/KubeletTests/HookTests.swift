@@ -51,7 +51,7 @@ struct HookTests {
             }
             #expect(!Self.isSuccess(await Self.run(Self.get(closed), tools)), "nobody answers")
         }
-        #expect(asked.withLock { $0 } == ["/bye kube-lifecycle/1.36"])
+        #expect(asked.withLock { $0 } == ["/bye kube-lifecycle/1.37"])
     }
 
     @Test func httpsFallsBackToHTTPWithoutCredentials() async throws {

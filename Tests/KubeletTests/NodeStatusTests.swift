@@ -17,6 +17,13 @@ struct NodeStatusTests {
         #expect(events.map(\.message) == (known == "former" ? ["Node n has been rebooted, boot id: present"] : []))
     }
 
+    @Test(arguments: [false, true]) func aUserNamespaceIsReportedEitherWay(isInside: Bool) {
+        let configuration = Kubelet.Configuration(nodeName: "n", nodeIPs: [], runtimeSocketPath: "")
+        let builder = NodeStatusBuilder.healthy(configuration, machine: MachineFacts(isInUserNamespace: isInside))
+        let status = builder.status(previous: CoreV1.NodeStatus(), now: .init(nanosecondsSinceEpoch: 0))
+        #expect(status.nodeInfo.runningInUserNamespace == isInside)
+    }
+
     @Test func handlersAreToldAndKeptWhileTheRuntimeIsSilent() {
         var builder = NodeStatusBuilder(
             configuration: Kubelet.Configuration(nodeName: "n", nodeIPs: [], runtimeSocketPath: ""),

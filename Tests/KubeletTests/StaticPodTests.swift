@@ -40,8 +40,6 @@ struct StaticPodTests {
         let text = "\(Self.manifest)\n  \(line)"
         let error = #expect(throws: OperationError.self) { try Self.pod(text) }
         #expect(error?.description.hasSuffix("static pods may not reference \(resource)") == true)
-        let gates = FeatureGates(without: [.preventStaticPodAPIReferences])
-        _ = try StaticPodManifest.pod(Array(text.utf8), path: "x", nodeName: "n", now: Self.now, features: gates)
     }
 
     @Test func mirrorIsNoStaticPod() throws {

@@ -13,6 +13,9 @@ IGNORED = [
     # Kubernetes 1.34 and containerd 1.6 do not report these yet.
     rf"\w+: {STATUS}\.user\.",
     r"\w+: status\.(allocatedResources|resources)",
+    r"\w+: status\.conditions\.PodReadyToStartContainers\.(reason|message)",
+    # Since 1.37, a missing pull Secret is reported only when a pull has failed.
+    r"\w+: event Warning FailedToRetrieveImagePullSecret",
     # crun and runc prepare a container's files in slightly different ways.
     r"\w+: \S+ sees device (core|null)$",
     r"\w+: \S+ sees mount /(proc/\S+|dev/console)$",
@@ -80,7 +83,7 @@ MACHINE_SPECIFIC = r"\w+: \S+ sees (limit|cgroup|mount|device|process (Cap|OOM)|
 
 # Patterns in keys and values, with their replacements.
 REWORDED = [
-    # Kubernetes 1.36, which Martlet follows, words these otherwise than earlier releases do.
+    # Kubernetes 1.37, which Martlet follows, words these otherwise than earlier releases do.
     (r"Created container: \S+$", "Container created"),
     (r"Started container \S+$", "Container started"),
     (r"already present on machine and can be accessed by the pod", "already present on machine"),

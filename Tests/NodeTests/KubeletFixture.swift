@@ -42,7 +42,7 @@ struct KubeletFixture {
             self.state.withLock { $0.secrets[name] }
         }
 
-        func trustBundles() async throws -> [CertificatesV1beta1.ClusterTrustBundle] { [] }
+        func trustBundles() async throws -> [CertificatesV1.ClusterTrustBundle] { [] }
         func services() -> [CoreV1.Service]? { self.state.withLock { $0.services } }
 
         func runtimeClass(_ name: String) async throws -> NodeV1.RuntimeClass? {
@@ -85,6 +85,18 @@ struct KubeletFixture {
                 state.tokens += 1
                 return ("token \(state.tokens)", state.tokenLifetime, MetaV1.Time(Instant(nanosecondsSinceEpoch: 0)))
             }
+        }
+
+        func requestCertificate(for pod: CoreV1.Pod, _ projection: CoreV1.PodCertificateProjection, _ proof: [UInt8])
+            async throws -> String
+        {
+            throw OperationError("the fixture has no signer")
+        }
+
+        func certificateRequest(_ name: String, of pod: CoreV1.Pod) async throws -> CertificatesV1
+            .PodCertificateRequest?
+        {
+            nil
         }
 
         func writeStatus(of pod: CoreV1.Pod) async throws -> StatusWriter.Answer {

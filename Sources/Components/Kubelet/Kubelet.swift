@@ -72,6 +72,16 @@ package final class Kubelet: Sendable {
         node.killsContainersWhole = !configuration.killsSingleProcessForMemory && isUnified
         node.podSwapBytes = configuration.swapBehavior == .limited ? machine.swapBytes : 0
         node.limitsSwap = machine.swapBytes > 0 && MachineFacts.hasSwapController
+        if isUnified {
+            node.memoryQoS = MemoryQoS(
+                throttlingFactor: configuration.memoryThrottlingFactor,
+                reservation: configuration.memoryReservation,
+                allocatableBytes: node.allocatable["memory"]?.value ?? 0,
+                pageBytes: machine.pageBytes
+            )
+        } else if configuration.memoryThrottlingFactor != nil || configuration.memoryReservation != .none {
+            self.logger.warning("memoryThrottlingFactor and memoryReservationPolicy have no effect without cgroup v2")
+        }
         let session = try KubeletSession(
             configuration: configuration,
             client: self.client,

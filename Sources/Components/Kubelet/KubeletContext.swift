@@ -1,6 +1,9 @@
 internal import Core
+internal import KubernetesAPI
+internal import KubernetesClient
 internal import Linux
 internal import Logging
+internal import Synchronization
 
 /// The kubelet's configuration, node, runtime and clock. Every part of the kubelet may use it, so it must not refer to
 /// any of them.
@@ -14,6 +17,8 @@ final class KubeletContext: Sendable {
     /// The metrics of the page `/metrics`.
     let metrics: MetricRegistry
     let counters: KubeletCounters
+    /// The UID of the Node object; nil until the kubelet has seen one.
+    let nodeUID = Mutex<String?>(nil)
 
     init(
         cri: CRIClient,
@@ -32,5 +37,12 @@ final class KubeletContext: Sendable {
         self.logger = logger
         self.metrics = metrics
         self.counters = KubeletCounters(in: metrics)
+    }
+
+    /// The node as events refer to it. Its name stands in for a UID that is not yet known.
+    var nodeReference: CoreV1.ObjectReference {
+        var reference = CoreV1.ObjectReference(node: self.node.name)
+        if let uid = self.nodeUID.withLock({ $0 }) { reference.uid = uid }
+        return reference
     }
 }

@@ -3,6 +3,7 @@ internal import KubernetesAPI
 internal import KubernetesClient
 internal import Linux
 internal import Logging
+internal import Synchronization
 
 /// All parts of a running kubelet, put together.
 final class KubeletSession: Sendable {
@@ -71,7 +72,14 @@ final class KubeletSession: Sendable {
         var cgroups: PodCgroups?
         if configuration.groupsPods {
             let writer = try configuration.cgroupDriver.writer(clock: clock)
-            cgroups = PodCgroups(configuration, machine: machine, writer: writer, logger: logger, metrics: metrics)
+            cgroups = PodCgroups(
+                configuration,
+                machine: machine,
+                memoryQoS: node.memoryQoS,
+                writer: writer,
+                logger: logger,
+                metrics: metrics
+            )
         }
         self.context = KubeletContext(
             cri: cri,
@@ -139,13 +147,14 @@ final class KubeletSession: Sendable {
                     cgroups: cgroups,
                     clock: self.context.clock
                 ) {
-                    self.cluster?.recorder.record(self.context.node.reference, $0, reason: $1, message: $2)
+                    self.cluster?.recorder.record(self.context.nodeReference, $0, reason: $1, message: $2)
                 }
                 // This is a plain task, because it is the only one that is expected to finish.
                 group.addTask { try await enforcer.run() }
             }
             self.guardNode(cgroups: cgroups, in: &group)
             self.serveResources(in: &group)
+            group.addPart("pods server") { try await PodsServer(context: self.context, pods: self.pods).run() }
             group.addPart("directory sizes") { await stats.directories.run() }
             if let server { group.addPart("server") { try await server.run() } }
             if let health = try HealthServer(self.context.configuration, logger: self.context.logger) {
@@ -165,6 +174,7 @@ final class KubeletSession: Sendable {
             }
             if let cluster = self.cluster { try self.connect(cluster, port: port, in: &group) }
             if self.cluster == nil {
+                self.pods.didReceiveAllPods()
                 group.addLoop("orphan cleaner", timeout: LoopTable.longTimeout) {
                     await OrphanCleaner(tools: self.tools, pods: self.pods).run()
                 }
@@ -271,6 +281,9 @@ final class KubeletSession: Sendable {
             lease: lease,
             port: port
         )
+        cluster.api.nodeInformer.onChange { [context = self.context] _, node in
+            if let uid = node?.metadata.uid { context.nodeUID.withLock { $0 = uid } }
+        }
         // If a node condition is set to Unknown, the status is reported again at once.
         cluster.api.nodeInformer.onChange { [statusWakeup = self.tools.statusWakeup] _, node in
             if node?.status.conditions.contains(where: { $0.status == .unknown }) ?? false { statusWakeup.signal() }
@@ -301,6 +314,7 @@ final class KubeletSession: Sendable {
         group.addPart("informers") { try await cluster.informers.run() }
         group.addLoop("orphan cleaner", timeout: LoopTable.longTimeout) {
             await cluster.informers.waitForSync()
+            if !Task.isCancelled { self.pods.didReceiveAllPods() }
             await OrphanCleaner(tools: self.tools, pods: self.pods).run()
         }
     }

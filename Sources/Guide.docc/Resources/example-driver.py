@@ -116,7 +116,7 @@ class Driver:
             time.sleep(1)
 
     def run(self):
-        info = encode((1, "DRAPlugin"), (2, DRIVER), (4, "v1.DRAPlugin"))
+        info = encode((1, "DRAPlugin"), (2, DRIVER), (4, "v1.DRAPlugin"), (4, "v1.DRAResourceHealth"))
         services = {
             "pluginregistration.Registration": {
                 "GetInfo": grpc.unary_unary_rpc_method_handler(lambda *_: info),
@@ -126,7 +126,7 @@ class Driver:
                 "NodePrepareResources": for_each_claim(self.prepare),
                 "NodeUnprepareResources": for_each_claim(self.unprepare),
             },
-            "v1alpha1.DRAResourceHealth": {"NodeWatchResources": grpc.unary_stream_rpc_method_handler(self.watch)},
+            "v1.DRAResourceHealth": {"NodeWatchResources": grpc.unary_stream_rpc_method_handler(self.watch)},
         }
         handlers = [grpc.method_handlers_generic_handler(*service) for service in services.items()]
         server = grpc.server(concurrent.futures.ThreadPoolExecutor(), handlers)

@@ -23,7 +23,7 @@ struct ComponentConfigurationTests {
         "--oci-runtime runc --runtime-handlers a=b --network-backend none --registry-config-path /a",
         "--kubelet-arg address=192.0.2.9 --kubelet-arg kube-reserved=cpu=1 --kubelet-arg system-reserved=cpu=1",
         "--kubelet-arg reserved-cpus=0 --kubelet-arg cpu-manager-policy=static",
-        "--kubelet-arg container-log-max-size=1Mi",
+        "--kubelet-arg container-log-max-size=1Mi --kubelet-arg memory-throttling-factor=0.9",
         "--kubelet-arg enforce-node-allocatable=none --kubelet-arg cgroups-per-qos=false",
         "--kubelet-arg allowed-unsafe-sysctls=net.core.* --kubelet-arg eviction-hard=nodefs.available<1Gi",
         "--kubelet-arg user-namespaces-ids-per-pod=131072 --kubelet-arg image-maximum-gc-age=1h",
@@ -74,6 +74,7 @@ struct ComponentConfigurationTests {
             // Certificates, and the node's part in its cluster.
             "serverCertificate", "certificateDirectory", "requestsServerCertificate", "clientCAPEM", "clientCAPath",
             "registersNode", "restoresDeletedNode", "areNodeIPsDetected", "hasOtherNodes", "sharesPodManifestPath",
+            "ownsCgroupRoot",
             // Connections to other components.
             "isOnlyControlPlane", "imageServer", "ingressLogPath", "ingressMetrics", "stuckPodsObserver",
             "shutdownSocket", "maintenance", "volumeCopies", "reclaimDisk", "reservedUserIDs",

@@ -20,7 +20,9 @@ struct SysctlTests {
         return pod
     }
 
-    @Test(arguments: ["kernel.shm_rmid_forced", "net.ipv4.tcp_rmem", "net/ipv4/tcp_syncookies"])
+    @Test(arguments: [
+        "kernel.shm_rmid_forced", "net.ipv4.tcp_rmem", "net/ipv4/tcp_syncookies", "net.ipv4.tcp_notsent_lowat",
+    ])
     func harmlessOnesAreAllowed(_ name: String) {
         #expect(SysctlAllowList().rejection(of: Self.pod(name)) == nil)
     }

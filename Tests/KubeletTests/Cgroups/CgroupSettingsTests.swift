@@ -146,7 +146,7 @@ struct CgroupSettingsTests {
         let amounts = ["cpu": amount("500m"), "memory": amount("1Gi"), "pid": amount("1000")]
         #expect(
             CgroupSettings.reserved(amounts, compressible: false)
-                == CgroupSettings(cpuShares: 512, memoryBytes: 1 << 30, processes: 1000)
+                == CgroupSettings(cpuShares: 512, memoryBytes: 1 << 30, memoryMinBytes: 1 << 30, processes: 1000)
         )
         #expect(CgroupSettings.reserved(amounts, compressible: true) == CgroupSettings(cpuShares: 512))
     }

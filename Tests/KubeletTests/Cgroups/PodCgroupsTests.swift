@@ -162,7 +162,9 @@ struct PodCgroupsTests {
         for name in ["system", "kube"] { try await self.groups.set(CgroupSettings(), of: CgroupName([name])) }
         reports.lines.withLock { $0 = [] }
         try await enforcer.run()
-        #expect(self.groups["/system"] == CgroupSettings(cpuShares: 1024, memoryBytes: 1 << 20))
+        #expect(
+            self.groups["/system"] == CgroupSettings(cpuShares: 1024, memoryBytes: 1 << 20, memoryMinBytes: 1 << 20)
+        )
         #expect(self.groups["/kube"] == CgroupSettings(cpuShares: 1024))
         #expect(
             reports.lines.withLock { $0 } == [

@@ -125,6 +125,16 @@ struct EvictionChoiceTests {
         )
     }
 
+    @Test func aSidecarIsHeldToItsOwnStorageLimit() {
+        var pod = makePod("c", initial: ["side"])
+        pod.spec.containers[0].resources.limits = ["ephemeral-storage": Resource.Quantity { $0.string = "1Gi" }]
+        pod.spec.initContainers[0].resources.limits = ["ephemeral-storage": Resource.Quantity { $0.string = "1Mi" }]
+        let usage = PodUsage(containers: [PodUsage.Container(name: "side", memoryBytes: 0, diskBytes: 2 << 20)])
+        #expect(StorageLimits.excess(of: pod, usage) == nil)
+        pod.spec.initContainers[0].restartPolicy = .always
+        #expect(StorageLimits.excess(of: pod, usage)?.hasPrefix("Container side exceeded") == true)
+    }
+
     @Test func initContainersAndSidecarsRaiseAPodsStorageLimit() {
         func container(_ limit: String, isSidecar: Bool = false) -> CoreV1.Container {
             CoreV1.Container {
@@ -206,6 +216,7 @@ struct EvictionChoiceTests {
             """
         #expect(NodeUsageReader.Memory(text)?.reading == NodeUsage.Reading(available: 700 << 10, capacity: 1000 << 10))
         #expect(NodeUsageReader.Memory(text)?.unreclaimable == 39 << 10)
+        #expect(NodeUsageReader.Memory(text)?.availableBesideHugePages == 696 << 10)
         #expect(NodeUsageReader.Memory("nothing") == nil)
         let reading = NodeUsageReader.processes(loadAverage: "0.0 0.1 0.2 3/400 12345", most: 1000)
         #expect(reading == NodeUsage.Reading(available: 600, capacity: 1000))

@@ -39,7 +39,7 @@ struct ProberTests {
                 #expect(outcome == .failure("HTTP probe failed with statuscode: \(status)"))
             }
         }
-        #expect(asked.withLock { $0.first } == "GET /200 kube-probe/1.36")
+        #expect(asked.withLock { $0.first } == "GET /200 kube-probe/1.37")
     }
 
     @Test func redirectionsAreFollowedOnTheSameHost() async throws {

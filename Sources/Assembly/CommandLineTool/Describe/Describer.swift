@@ -189,7 +189,7 @@ struct Describer {
         let metadata = Manifest(resource: resource, json: object).metadata
         let name = metadata.name
         let namespace = metadata.namespace.nonEmpty
-        // The kubelet's events carry the node's name as the UID.
+        // Some of a node's own events carry its name as the UID.
         let uids = [metadata.uid] + (resource.kind == "Node" ? [name] : [])
         var events: [CoreV1.Event] = []
         for uid in uids {

@@ -78,6 +78,7 @@ extension ClusterOptions {
         var configuration = try section.configuration()
         configuration.certificateDirectory = nil
         configuration.externalIPs = self.node.externalIPs.map(\.description)
+        configuration.ownsCgroupRoot = true
         configuration.hasOtherNodes = self.isMultiNode
         return configuration
     }

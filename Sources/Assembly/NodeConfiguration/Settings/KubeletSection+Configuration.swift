@@ -181,6 +181,8 @@ extension KubeletSection {
         configuration.enforcesCPULimits = self.cpuCFSQuota
         configuration.killsSingleProcessForMemory = self.singleProcessOOMKill
         configuration.swapBehavior = self.memorySwap.swapBehavior
+        configuration.memoryThrottlingFactor = self.memoryThrottlingFactor
+        configuration.memoryReservation = self.memoryReservationPolicy
         configuration.nodeEnforcement = self.enforcement
         configuration.kubeReserved = self.kubeReserved
         configuration.systemReserved = self.systemReserved

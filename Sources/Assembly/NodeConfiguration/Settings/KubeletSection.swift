@@ -131,6 +131,16 @@ package struct KubeletSection: SettingsSection {
     @Setting("Give pods cgroups grouped by QoS class.") var cgroupsPerQOS = true
     @Setting("Enforce CPU limits with CFS quota.") var cpuCFSQuota = true
     var memorySwap = MemorySwap()
+    @Setting(
+        "On cgroup v2, throttle a container at this share of the way from its memory request to its limit.",
+        rule: SettingRule { $0 > 0 && $0 <= 1 ? nil : "must be above 0 and at most 1" }
+    )
+    var memoryThrottlingFactor: Double?
+    @Setting(
+        "On cgroup v2, TieredReservation protects the memory that pods have requested from reclaim.",
+        traits: .zeroIsDefault
+    )
+    var memoryReservationPolicy = MemoryReservation.none
     @Setting("On cgroup v2, kill one process for memory instead of its whole container.")
     var singleProcessOOMKill = false
     @Setting(

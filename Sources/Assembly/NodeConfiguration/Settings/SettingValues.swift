@@ -16,6 +16,7 @@ extension LogFormat: SettingValue {}
 extension ImageSharing: SettingValue {}
 extension ImageVerification: SettingValue {}
 extension SwapBehavior: SettingValue {}
+extension MemoryReservation: SettingValue {}
 extension CgroupDriver: SettingValue {}
 extension TopologyPolicy: SettingValue {}
 extension TopologyPolicy.Scope: SettingValue {}
@@ -68,7 +69,7 @@ extension AddressPool: SettingValue {
 extension FeatureGates: SettingValue {
     /// The description of the setting, which lists the gates that have an effect.
     package static let help = """
-        Feature gates to switch on or off, as in HPAScaleToZero=true. Every gate of Kubernetes is accepted. These \
+        Feature gates to switch on or off, as in EnvFiles=false. Every gate of Kubernetes is accepted. These \
         have an effect: AllAlpha, AllBeta, \(Feature.allCases.map(\.rawValue).sorted().joined(separator: ", ")).
         """
 

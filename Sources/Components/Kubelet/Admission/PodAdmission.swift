@@ -108,7 +108,7 @@ struct PodAdmission: Sendable {
         guard pod.status.startTime == nil else { return nil }
         guard !pressures.isEmpty, !EvictionRanking.isCritical(pod) else { return nil }
         if pressures == [.memory] {
-            if CoreV1.PodQOSClass.of(pod.spec) != .bestEffort { return nil }
+            if CoreV1.PodQOSClass.of(pod) != .bestEffort { return nil }
             let taint = CoreV1.Taint {
                 $0.key = "node.kubernetes.io/memory-pressure"
                 $0.effect = .noSchedule

@@ -24,7 +24,7 @@ struct CgroupName: Hashable, Sendable, CustomStringConvertible {
 
     /// The group of a pod.
     static func pod(_ pod: CoreV1.Pod, _ configuration: Kubelet.Configuration) -> CgroupName {
-        Self.pods(configuration).quality(CoreV1.PodQOSClass.of(pod.spec)).pod(uid: pod.metadata.uid)
+        Self.pods(configuration).quality(CoreV1.PodQOSClass.of(pod)).pod(uid: pod.metadata.uid)
     }
 
     /// Returns the cgroup for a QoS class, given that this is the cgroup of all pods. Guaranteed pods have no cgroup

@@ -31,6 +31,7 @@ extension CgroupSettings {
         settings.cpuShares = amounts["cpu"].map { ContainerResources.shares(milliCPU: $0.milliValue) }
         guard !compressible else { return settings }
         settings.memoryBytes = amounts["memory"]?.value
+        settings.memoryMinBytes = settings.memoryBytes
         settings.processes = amounts["pid"]?.value
         return settings
     }

@@ -6,6 +6,10 @@ struct CgroupSettings: Hashable, Sendable {
     var cpuQuotaMicroseconds: Int64?
     var cpuPeriodMicroseconds: Int64?
     var memoryBytes: Int64?
+    /// The values of `MemoryQoS.Levels`, which cgroup v1 does not have.
+    var memoryMinBytes: Int64?
+    var memoryLowBytes: Int64?
+    var memoryHighBytes: Int64?
     /// The limit on the number of processes and threads.
     var processes: Int64?
     /// Memory in huge pages, by their size as the kernel names it: `2MB`.
@@ -33,6 +37,10 @@ struct CgroupSettings: Hashable, Sendable {
                 add("cpu", name: "cpu.max", value: (quota > 0 ? "\(quota)" : "max") + (period.map { " \($0)" } ?? ""))
             }
             if let bytes = self.memoryBytes { add("memory", name: "memory.max", value: "\(bytes)") }
+            let levels = [("min", self.memoryMinBytes), ("low", self.memoryLowBytes), ("high", self.memoryHighBytes)]
+            for case (let level, let bytes?) in levels {
+                add("memory", name: "memory.\(level)", value: bytes < 0 ? "max" : "\(bytes)", isOptional: true)
+            }
         } else {
             if let shares = self.cpuShares { add("cpu", name: "cpu.shares", value: "\(shares)") }
             if let period { add("cpu", name: "cpu.cfs_period_us", value: "\(period)") }

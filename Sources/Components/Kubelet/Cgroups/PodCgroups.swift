@@ -7,26 +7,40 @@ internal import Synchronization
 /// Maintains the cgroups that weigh pods' requests against each other: one for all pods, within it one each for
 /// Burstable and BestEffort pods, and one per pod. State: `Mutex`.
 final class PodCgroups: Sendable {
+    /// A pod's claim on the cgroups above its own.
+    private struct Demand: Equatable {
+        /// Only the request of a Burstable pod counts.
+        var milliCPU: Int64 = 0
+        var memoryMinBytes: Int64 = 0
+        var memoryLowBytes: Int64 = 0
+    }
+
     private let configuration: Kubelet.Configuration
     private let machine: MachineFacts
+    /// Nil on cgroup v1.
+    private let memoryQoS: MemoryQoS?
     private let writer: any CgroupWriter
     private let logger: Logger
     /// The times of the operations on pods' cgroups, by their type.
     private let durations: Metric<Histogram>
-    /// The milli-CPUs that burstable pods ask for, by their uids.
-    private let demands = Mutex<[String: Int64]>([:])
+    private let memoryMin: Metric<Int>
+    private let memoryLow: Metric<Int>
+    /// By the pods' UIDs, without the pods that demand nothing.
+    private let demands = Mutex<[String: Demand]>([:])
     /// Serializes writes to the QoS cgroups, so that the last write has the current value.
     private let writes = KeyedLock()
 
     init(
         _ configuration: Kubelet.Configuration,
         machine: MachineFacts,
+        memoryQoS: MemoryQoS? = nil,
         writer: any CgroupWriter,
         logger: Logger,
         metrics: MetricRegistry = MetricRegistry()
     ) {
         self.configuration = configuration
         self.machine = machine
+        self.memoryQoS = memoryQoS
         self.writer = writer
         self.logger = logger
         self.durations = metrics.histogram(
@@ -35,6 +49,9 @@ final class PodCgroups: Sendable {
             labels: ["operation_type"],
             bounds: Histogram.standardBounds
         )
+        let prefix = "kubelet_memory_qos_node_memory"
+        self.memoryMin = metrics.gauge("\(prefix)_min_bytes", help: "Protected memory of Guaranteed pods.")
+        self.memoryLow = metrics.gauge("\(prefix)_low_bytes", help: "Protected memory of Burstable pods.")
     }
 
     /// The group of all pods.
@@ -61,6 +78,13 @@ final class PodCgroups: Sendable {
             of: self.pods.quality(.bestEffort)
         )
         try await self.weigh()
+        guard self.memoryQoS?.reservation == MemoryReservation.none else { return }
+        do {
+            // An earlier kubelet may have protected memory. Without these groups, the pods' own protection is void.
+            try await self.protect(minBytes: 0, lowBytes: 0)
+        } catch {
+            self.logger.warning("failed to clear memory protection", metadata: [LogKey.error: "\(error)"])
+        }
     }
 
     /// Limits the cgroup of all pods to the configured node allocatable. Fails while the pods use more memory than
@@ -82,16 +106,19 @@ final class PodCgroups: Sendable {
 
     // MARK: Pods
 
-    /// Adds a Burstable pod's CPU request to the weight of the Burstable cgroup.
+    /// Adds a pod's requests to the weight and the protected memory of the cgroups above its own.
     func admit(_ pod: CoreV1.Pod) async {
-        guard CoreV1.PodQOSClass.of(pod.spec) == .burstable else { return }
-        let request = PodResources.requests(of: pod.spec)["cpu"]?.milliValue ?? 0
-        let milliCPU = min(request, ContainerResources.milliCPUMax)
-        let old = self.demands.withLock { $0.updateValue(milliCPU, forKey: pod.metadata.uid) }
-        if old != milliCPU { await self.reweigh() }
+        let levels = self.memoryQoS?.levels(of: pod) ?? MemoryQoS.Levels()
+        var demand = Demand(memoryMinBytes: levels.minBytes, memoryLowBytes: levels.lowBytes)
+        if CoreV1.PodQOSClass.of(pod) == .burstable {
+            let request = PodResources.requests(of: pod.spec)["cpu"]?.milliValue ?? 0
+            demand.milliCPU = min(request, ContainerResources.milliCPUMax)
+        }
+        let new = demand == Demand() ? nil : demand
+        if self.demands.withLock({ exchange(&$0[pod.metadata.uid], with: new) }) != new { await self.reweigh() }
     }
 
-    /// Removes a pod's CPU request from the weight of the Burstable cgroup. An unknown pod is not an error.
+    /// Takes a pod's requests out of the cgroups above its own. An unknown pod is not an error.
     func release(uid: String) async {
         if self.demands.withLock({ $0.removeValue(forKey: uid) }) != nil { await self.reweigh() }
     }
@@ -101,7 +128,8 @@ final class PodCgroups: Sendable {
         let group = CgroupName.pod(pod, self.configuration)
         guard await !self.writer.exists(group) else { return }
         do {
-            let settings = CgroupSettings.pod(pod, self.configuration, pageSizes: self.pageSizes)
+            var settings = CgroupSettings.pod(pod, self.configuration, pageSizes: self.pageSizes)
+            if let levels = self.memoryQoS?.levels(of: pod), levels != MemoryQoS.Levels() { settings.apply(levels) }
             try await self.durations.time(for: ["create"]) { try await self.writer.set(settings, of: group) }
         } catch {
             throw OperationError("failed to create container for \(group) : \(error)")
@@ -119,7 +147,8 @@ final class PodCgroups: Sendable {
     /// first, as an increase needs, and last if the kernel refuses that. The pod is never without its limits.
     func resize(_ pod: CoreV1.Pod, _ update: () async throws -> Void) async throws {
         let group = CgroupName.pod(pod, self.configuration)
-        let settings = CgroupSettings.pod(pod, self.configuration, pageSizes: self.pageSizes)
+        var settings = CgroupSettings.pod(pod, self.configuration, pageSizes: self.pageSizes)
+        if let levels = self.memoryQoS?.levels(of: pod) { settings.apply(levels) }
         func set() async throws {
             try await self.durations.time(for: ["update"]) { try await self.writer.set(settings, of: group) }
         }
@@ -155,24 +184,37 @@ final class PodCgroups: Sendable {
         }
     }
 
-    // MARK: Burstable pods
+    // MARK: QoS classes
 
-    /// Sets the CPU shares of the Burstable cgroup from its pods' total CPU request.
+    /// Sets the CPU shares of the Burstable cgroup, and the protected memory, from the pods' total requests.
     private func weigh() async throws {
         try await self.writes.with("burstable") {
-            let milliCPU = self.demands.withLock { $0.values.reduce(0, +) }
+            let demands = self.demands.withLock { Array($0.values) }
+            func total(_ amount: (Demand) -> Int64) -> Int64 { demands.reduce(0) { $0.plus(amount($1)) } }
             try await self.writer.set(
-                .quality(milliCPU: milliCPU, pageSizes: self.pageSizes),
+                .quality(milliCPU: total(\.milliCPU), pageSizes: self.pageSizes),
                 of: self.pods.quality(.burstable)
             )
+            guard self.memoryQoS?.reservation == .tiered else { return }
+            try await self.protect(minBytes: total(\.memoryMinBytes), lowBytes: total(\.memoryLowBytes))
         }
+    }
+
+    /// Covers the pods' protected memory in the cgroups above them, since none has more protection than its parent.
+    private func protect(minBytes: Int64, lowBytes: Int64) async throws {
+        let all = CgroupSettings(memoryMinBytes: minBytes.plus(lowBytes), memoryLowBytes: lowBytes)
+        if self.configuration.ownsCgroupRoot, let root = self.pods.parent { try await self.writer.set(all, of: root) }
+        try await self.writer.set(all, of: self.pods)
+        try await self.writer.set(CgroupSettings(memoryLowBytes: lowBytes), of: self.pods.quality(.burstable))
+        self.memoryMin.set(Int(clamping: minBytes))
+        self.memoryLow.set(Int(clamping: lowBytes))
     }
 
     private func reweigh() async {
         do {
             try await self.weigh()
         } catch {
-            self.logger.warning("failed to update Burstable QoS cgroup", metadata: [LogKey.error: "\(error)"])
+            self.logger.warning("failed to update QoS cgroups", metadata: [LogKey.error: "\(error)"])
         }
     }
 }

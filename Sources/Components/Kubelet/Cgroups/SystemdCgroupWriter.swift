@@ -54,6 +54,11 @@ struct SystemdCgroupWriter: CgroupWriter {
             add("CPUQuotaPerSecUSec", quota > 0 ? Self.perSecond(quota: quota, period: period) : .max)
         }
         if let bytes = settings.memoryBytes { add(isUnified ? "MemoryMax" : "MemoryLimit", UInt64(clamping: bytes)) }
+        if isUnified {
+            if let bytes = settings.memoryMinBytes { add("MemoryMin", UInt64(clamping: bytes)) }
+            if let bytes = settings.memoryLowBytes { add("MemoryLow", UInt64(clamping: bytes)) }
+            if let bytes = settings.memoryHighBytes { add("MemoryHigh", bytes < 0 ? .max : UInt64(bytes)) }
+        }
         if let processes = settings.processes { add("TasksMax", UInt64(clamping: processes)) }
         return properties
     }

@@ -38,7 +38,8 @@ final class DRADrivers: Sendable {
                 let version = Self.versions.first(where: { info.supportedVersions.contains("\($0).DRAPlugin") })
             else { throw OperationError("a DRA plugin must have a name and support v1.DRAPlugin or v1beta1.DRAPlugin") }
             self.remove(info.name, socket: socket)
-            let instance = DriverTable.Instance(driver: info.name, socket: socket, version: version)
+            var instance = DriverTable.Instance(driver: info.name, socket: socket, version: version)
+            if info.supportedVersions.contains("v1.DRAResourceHealth") { instance.healthVersion = "v1" }
             let removed = WakeupSignal()
             self.removals.withLock { $0[socket] = removed }
             self.update { $0.add(instance) }
@@ -124,8 +125,7 @@ final class DRADrivers: Sendable {
                         )
                         self.reached(instance)
                     }
-                    let watch = DRAHealthAPI.DRAResourceHealthService.nodeWatchResources
-                    let reader = client.serverStream(watch, DRAHealthAPI.NodeWatchResourcesRequest())
+                    let reader = client.serverStream(instance.healthMethod, DRAHealthAPI.NodeWatchResourcesRequest())
                     while let answer = try await reader.next() {
                         self.update { $0.report(answer.devices, of: instance.driver, now: self.clock.steady()) }
                     }
@@ -204,5 +204,12 @@ extension DriverTable.Instance {
     func method<Request, Response>(_ method: RPCMethod<Request, Response>) -> RPCMethod<Request, Response> {
         let service = "k8s.io.kubelet.pkg.apis.dra.\(self.version).DRAPlugin"
         return RPCMethod(service: service, name: method.name, clientStreaming: false, serverStreaming: false)
+    }
+
+    /// The method of the health service in this instance's version. Both versions have the same messages.
+    var healthMethod: RPCMethod<DRAHealthAPI.NodeWatchResourcesRequest, DRAHealthAPI.NodeWatchResourcesResponse> {
+        let name = DRAHealthAPI.DRAResourceHealthService.nodeWatchResources.name
+        let service = "\(self.healthVersion).DRAResourceHealth"
+        return RPCMethod(service: service, name: name, clientStreaming: false, serverStreaming: true)
     }
 }

@@ -9,6 +9,8 @@ struct DriverTable {
         var socket: String
         /// The version of the gRPC service: `v1` or `v1beta1`.
         var version: String
+        /// The version of the health service: `v1` or `v1alpha1`.
+        var healthVersion = "v1alpha1"
     }
 
     private struct Report {

@@ -47,8 +47,8 @@ final class APICluster: PodCluster {
         }
     }
 
-    func trustBundles() async throws -> [CertificatesV1beta1.ClusterTrustBundle] {
-        try await self.client.list(CertificatesV1beta1.ClusterTrustBundle.self).items
+    func trustBundles() async throws -> [CertificatesV1.ClusterTrustBundle] {
+        try await self.client.list(CertificatesV1.ClusterTrustBundle.self).items
     }
 
     func runtimeClass(_ name: String) async throws -> NodeV1.RuntimeClass? {
@@ -158,6 +158,48 @@ final class APICluster: PodCluster {
         let lifetime = Duration.wished(seconds: answer.spec.expirationSeconds ?? Self.lifetimeDefault)
         // A token is renewed after 80% of its lifetime, and at least once a day.
         return (answer.status.token, min(lifetime * 4 / 5, Self.refreshMax), answer.status.expirationTimestamp)
+    }
+
+    // MARK: Certificates
+
+    func requestCertificate(for pod: CoreV1.Pod, _ projection: CoreV1.PodCertificateProjection, _ proof: [UInt8])
+        async throws -> String
+    {
+        let namespace = pod.metadata.namespace
+        let accountName = pod.spec.serviceAccountName
+        let account: CoreV1.ServiceAccount = try await self.client.get(namespace: namespace, name: accountName)
+        guard let node = try await self.node(pod.spec.nodeName) else {
+            throw OperationError("node \"\(pod.spec.nodeName)\" not found")
+        }
+        let owner = MetaV1.OwnerReference {
+            $0.apiVersion = "v1"
+            $0.kind = "Pod"
+            $0.name = pod.metadata.name
+            $0.uid = pod.metadata.uid
+        }
+        let request = CertificatesV1.PodCertificateRequest {
+            $0.metadata.namespace = namespace
+            $0.metadata.generateName = "req-"
+            $0.metadata.ownerReferences = [owner]
+            $0.spec.signerName = projection.signerName
+            $0.spec.podName = pod.metadata.name
+            $0.spec.podUID = pod.metadata.uid
+            $0.spec.serviceAccountName = accountName
+            $0.spec.serviceAccountUID = account.metadata.uid
+            $0.spec.nodeName = node.metadata.name
+            $0.spec.nodeUID = node.metadata.uid
+            $0.spec.maxExpirationSeconds = projection.maxExpirationSeconds
+            $0.spec.stubPKCS10Request = proof
+            $0.spec.unverifiedUserAnnotations = projection.userAnnotations
+        }
+        return try await self.client.create(request).metadata.name
+    }
+
+    func certificateRequest(_ name: String, of pod: CoreV1.Pod) async throws -> CertificatesV1.PodCertificateRequest? {
+        // A get would be forbidden both for a request that is gone and for one that the authorizer has not seen yet.
+        let options = ListOptions(fieldSelector: "metadata.name=\(name),spec.nodeName=\(pod.spec.nodeName)")
+        let type = CertificatesV1.PodCertificateRequest.self
+        return try await self.client.list(type, namespace: pod.metadata.namespace, options).items.first
     }
 
     // MARK: Pods

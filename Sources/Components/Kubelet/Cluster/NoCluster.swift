@@ -4,7 +4,7 @@ internal import KubernetesAPI
 struct NoCluster: PodCluster {
     func configMap(_ name: String, namespace: String) async throws -> CoreV1.ConfigMap? { nil }
     func secret(_ name: String, namespace: String) async throws -> CoreV1.Secret? { nil }
-    func trustBundles() async throws -> [CertificatesV1beta1.ClusterTrustBundle] { [] }
+    func trustBundles() async throws -> [CertificatesV1.ClusterTrustBundle] { [] }
 
     func claim(_ name: String, namespace: String) async throws -> CoreV1.PersistentVolumeClaim? { nil }
     func writeStatus(of claim: CoreV1.PersistentVolumeClaim) async throws -> CoreV1.PersistentVolumeClaim { claim }
@@ -25,6 +25,16 @@ struct NoCluster: PodCluster {
         _ projection: CoreV1.ServiceAccountTokenProjection
     ) async throws -> (text: String, renewAfter: Duration, expiration: MetaV1.Time) {
         throw OperationError("no API server to issue service account tokens")
+    }
+
+    func requestCertificate(for pod: CoreV1.Pod, _ projection: CoreV1.PodCertificateProjection, _ proof: [UInt8])
+        async throws -> String
+    {
+        throw OperationError("no API server to ask for pod certificates")
+    }
+
+    func certificateRequest(_ name: String, of pod: CoreV1.Pod) async throws -> CertificatesV1.PodCertificateRequest? {
+        nil
     }
 
     func writeStatus(of pod: CoreV1.Pod) async throws -> StatusWriter.Answer { .vanished }

@@ -9,7 +9,7 @@ protocol PodCluster: Sendable {
     /// Returns the Secret; nil if it does not exist.
     func secret(_ name: String, namespace: String) async throws -> CoreV1.Secret?
     /// All ClusterTrustBundles.
-    func trustBundles() async throws -> [CertificatesV1beta1.ClusterTrustBundle]
+    func trustBundles() async throws -> [CertificatesV1.ClusterTrustBundle]
     /// Returns the PVC; nil if it does not exist.
     func claim(_ name: String, namespace: String) async throws -> CoreV1.PersistentVolumeClaim?
     /// Updates a PVC's status, and returns the PVC as it is stored.
@@ -35,6 +35,12 @@ protocol PodCluster: Sendable {
         for pod: CoreV1.Pod,
         _ projection: CoreV1.ServiceAccountTokenProjection
     ) async throws -> (text: String, renewAfter: Duration, expiration: MetaV1.Time)
+    /// Creates a PodCertificateRequest that the pod owns, and returns its name.
+    /// - Parameter proof: a request (PKCS #10) that is signed with the key to be certified.
+    func requestCertificate(for pod: CoreV1.Pod, _ projection: CoreV1.PodCertificateProjection, _ proof: [UInt8])
+        async throws -> String
+    /// Returns a PodCertificateRequest of the pod; nil if it is gone.
+    func certificateRequest(_ name: String, of pod: CoreV1.Pod) async throws -> CertificatesV1.PodCertificateRequest?
     /// Writes the status of a pod's object, unless the object has changed since it was read.
     func writeStatus(of pod: CoreV1.Pod) async throws -> StatusWriter.Answer
     /// Deletes a pod that has stopped. One that is gone is no error.

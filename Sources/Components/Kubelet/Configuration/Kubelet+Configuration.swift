@@ -97,6 +97,8 @@ extension Kubelet {
         package var logMaxFiles = 5
         /// The parent of `kubepods`, the cgroup of all pods.
         package var cgroupRoot = "/"
+        /// True if that cgroup is there only for the pods, so that the kubelet sets its protected memory too.
+        package var ownsCgroupRoot = false
         /// True if pods get cgroups by QoS class; otherwise the runtime places their containers where it likes, or all
         /// in `cgroupRoot`.
         package var groupsPods = true
@@ -163,6 +165,10 @@ extension Kubelet {
         package var credentialProviders: [CredentialProvider] = []
         /// The use that containers may make of the node's swap space.
         package var swapBehavior = SwapBehavior.none
+        /// The share of the way from its memory request to its limit at which a container is throttled; nil for never.
+        package var memoryThrottlingFactor: Double?
+        /// The protection of the memory that pods have requested.
+        package var memoryReservation = MemoryReservation.none
         /// The number of user and group IDs in a pod's user namespace: a positive multiple of 65,536.
         package var userIDsPerPod: Int64 = 65_536
         /// True if the kubelet was only allowed to start on cgroup v2.

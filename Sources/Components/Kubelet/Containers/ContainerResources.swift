@@ -10,11 +10,13 @@ enum ContainerResources {
     /// The cap on CPU amounts: a million CPUs.
     static let milliCPUMax: Int64 = 1_000_000_000
 
+    /// - Parameter present: the cgroup v2 files that the container was given before, if it is being resized.
     static func make(
         _ container: CoreV1.Container,
         in pod: CoreV1.Pod,
         node: NodeFacts,
-        enforcesCPULimits: Bool = true
+        enforcesCPULimits: Bool = true,
+        replacing present: [String: String] = [:]
     ) -> CRI.LinuxContainerResources {
         let size = ContainerSize(container, in: pod.spec).effective
         var resources = Self.make(
@@ -23,6 +25,9 @@ enum ContainerResources {
             enforcesCPULimits: enforcesCPULimits
         )
         if node.killsContainersWhole { resources.unified["memory.oom.group"] = "1" }
+        for (name, value) in node.memoryQoS?.levels(of: container, in: pod).files(replacing: present) ?? [:] {
+            resources.unified[name] = value
+        }
         let swap = Self.swapBytes(of: container, in: pod, node: node)
         if resources.memoryLimitInBytes > 0 {
             resources.memorySwapLimitInBytes = resources.memoryLimitInBytes.plus(swap)
@@ -37,7 +42,7 @@ enum ContainerResources {
     private static func swapBytes(of container: CoreV1.Container, in pod: CoreV1.Pod, node: NodeFacts) -> Int64 {
         guard node.podSwapBytes > 0, let request = container.resources.requests["memory"]?.amount.value,
             request > 0, request <= node.memoryBytes, request != container.resources.limits["memory"]?.amount.value,
-            CoreV1.PodQOSClass.of(pod.spec) == .burstable, !EvictionRanking.isCritical(pod)
+            CoreV1.PodQOSClass.of(pod) == .burstable, !EvictionRanking.isCritical(pod)
         else { return 0 }
         return Int64(Double(request) / Double(node.memoryBytes) * Double(node.podSwapBytes))
     }

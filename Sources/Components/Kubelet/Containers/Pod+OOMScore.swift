@@ -4,7 +4,7 @@ extension CoreV1.Pod {
     /// Returns the `oom_score_adj` of one of the pod's containers: -1000 is never killed, 1000 first.
     func oomScoreAdjust(of container: CoreV1.Container, memoryCapacityBytes: Int64) -> Int64 {
         let spec = self.spec
-        let quality = CoreV1.PodQOSClass.of(self.spec)
+        let quality = CoreV1.PodQOSClass.of(self)
         let isNodeCritical = spec.priorityClassName == "system-node-critical" && EvictionRanking.isCritical(self)
         if isNodeCritical || quality == .guaranteed { return -997 }
         if quality == .bestEffort { return 1000 }

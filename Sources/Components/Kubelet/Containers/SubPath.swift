@@ -18,7 +18,9 @@ struct SubPath {
     /// Bind-mounts the subpath at `target` in the pod's directory. A missing subpath is created as a directory.
     func bind(at target: String, in pod: ConfinedDirectory, _ system: any SystemCalls) throws {
         let place = try self.open()
-        if Files.kind(of: target) != nil {
+        // The mount of a file system that has died, as NFS and FUSE can, answers with another error than ENOENT.
+        var status = stat()
+        if lstat(target, &status) == 0 || Glibc.errno != ENOENT {
             if let there = Files.identity(of: target), let here = Files.identity(of: place), there == here { return }
             try system.unmount(below: target, includingIt: true)
         }

@@ -188,7 +188,7 @@ struct EvictionManager: Sendable {
     }
 
     private func announce(_ message: String) {
-        self.recorder?.record(self.context.node.reference, .warning, reason: "EvictionThresholdMet", message: message)
+        self.recorder?.record(self.context.nodeReference, .warning, reason: "EvictionThresholdMet", message: message)
     }
 
     // MARK: Limits

@@ -17,6 +17,9 @@ struct NodeUsageReader: Sendable {
             Self.sum(of: ["SUnreclaim", "KernelStack", "PageTables", "Hugetlb"], in: self.fields)
         }
 
+        /// The available memory without the pool of huge pages, which ordinary allocations cannot use.
+        var availableBesideHugePages: Int64 { max(0, self.reading.available - (self.fields["Hugetlb"] ?? 0)) }
+
         static func read() -> Memory? { Files.line("/proc/meminfo").flatMap(Memory.init) }
 
         init?(_ text: String) {
@@ -63,7 +66,7 @@ struct NodeUsageReader: Sendable {
     private func memory() -> NodeUsage.Reading? {
         guard let memory = Memory.read() else { return nil }
         var reading = memory.reading
-        // Kubernetes counts this as available, and so leaves small machines to the OOM killer.
+        // Kubernetes counts all but the huge pages as available, and so leaves small machines to the OOM killer.
         reading.available = max(0, reading.available - memory.unreclaimable)
         guard self.configuration.reserved["memory"] != nil,
             let group = SystemContainer.pods.group(self.configuration, layout: self.cgroups)

@@ -35,7 +35,7 @@ enum StorageLimits {
         {
             return EvictionMessage.podStorage(limit: total)
         }
-        for container in pod.spec.containers {
+        for container in pod.spec.containers + pod.spec.initContainers.filter(\.isSidecar) {
             guard let limit = Self.limit(of: container) else { continue }
             let used = usage.containers.first { $0.name == container.name }?.diskBytes ?? 0
             if Quantity(used) > limit { return EvictionMessage.containerStorage(container.name, limit: limit) }

@@ -50,6 +50,12 @@ struct KubeletMetrics {
                 (MetricsWriter.label("static", isStatic ? "true" : "false"), pods.count)
             }
         )
+        let now = self.context.clock.now()
+        let certificates = Dictionary(grouping: self.pods.certificates) {
+            MetricsWriter.labels(["signer_name": $0.projection.signerName, "state": $0.metricState(wall: now)])
+        }
+        let counts = certificates.map { ($0.key, $0.value.count) }
+        writer.add("kubelet_podcertificate_states", .gauge, "Certificates of pods, by their state.", counts)
         LifecycleCounters.addGauges(of: desired, to: &writer)
         await VolumeMetrics(provider: self.provider, pods: self.pods).add(to: &writer)
         self.context.metrics.write(to: &writer)

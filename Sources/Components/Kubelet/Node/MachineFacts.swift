@@ -7,6 +7,7 @@ struct MachineFacts: Hashable, Sendable {
     var cpuCores: Int64 = 1
     var memoryBytes: Int64 = 0
     var swapBytes: Int64 = 0
+    var pageBytes: Int64 = 4096
     /// The kernel's limit on processes and threads; 0 if it is unknown.
     var processesMax: Int64 = 0
     var machineID = ""
@@ -15,6 +16,8 @@ struct MachineFacts: Hashable, Sendable {
     var kernelVersion = ""
     var osImage = ""
     var architecture = ""
+    /// True if the kubelet runs in a user namespace, as it does without root.
+    var isInUserNamespace = false
     /// Memory set aside for pages of each size, in bytes, by the size as resources name it: `2Mi`.
     var hugePagesBytes: [String: Int64] = [:]
 
@@ -24,6 +27,7 @@ struct MachineFacts: Hashable, Sendable {
         facts.cpuCores = Int64(max(1, sysconf(Int32(_SC_NPROCESSORS_ONLN))))
         facts.memoryBytes = Int64(MachineMemory.bytes)
         facts.swapBytes = Self.swapBytes(Files.line("/proc/meminfo") ?? "")
+        facts.pageBytes = Int64(getpagesize())
         facts.processesMax =
             ["pid_max", "threads-max"].compactMap { Files.line("/proc/sys/kernel/\($0)").flatMap { Int64($0) } }.min()
             ?? 0
@@ -34,6 +38,7 @@ struct MachineFacts: Hashable, Sendable {
         facts.osImage = Self.osImage(Files.line("/etc/os-release") ?? "")
         facts.hugePagesBytes = Self.hugePages(below: "/sys/kernel/mm/hugepages")
         facts.architecture = ProductVersion.architecture
+        facts.isInUserNamespace = UserNamespace.current != nil
         return facts
     }
 

@@ -16,7 +16,7 @@ struct NodeCapacity {
         return [
             "cpu": Resource.Quantity(Quantity(self.machine.cpuCores)),
             "memory": Resource.Quantity(Quantity(kibibytes, format: .binarySI)),
-            "ephemeral-storage": Resource.Quantity(Quantity(Int64(clamping: self.diskBytes), format: .binarySI)),
+            "ephemeral-storage": Resource.Quantity(Quantity(Int64(clamping: self.diskBytes))),
             "pods": Resource.Quantity(Quantity(Int64(self.configuration.maxPods))),
         ].merging(hugePages) { own, _ in own }
     }
@@ -31,7 +31,7 @@ struct NodeCapacity {
         result["memory"] = Resource.Quantity(Quantity(max(0, memory), format: .binarySI))
         let usable = self.aboveEviction(.nodeFSAvailable, of: Int64(clamping: self.diskBytes))
         let disk = usable - (reserved["ephemeral-storage"]?.value ?? 0)
-        result["ephemeral-storage"] = Resource.Quantity(Quantity(max(0, disk), format: .binarySI))
+        result["ephemeral-storage"] = Resource.Quantity(Quantity(max(0, disk)))
         let cpus = self.configuration.reservedCPUs.map { Int64($0.count) * 1000 }
         let milli = self.machine.cpuCores * 1000 - (cpus ?? reserved["cpu"]?.milliValue ?? 0)
         result["cpu"] = Resource.Quantity(Quantity(milli: max(0, milli)))

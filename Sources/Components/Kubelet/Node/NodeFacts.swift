@@ -1,5 +1,4 @@
 internal import KubernetesAPI
-internal import KubernetesClient
 
 /// The node information that is exposed to its pods.
 struct NodeFacts: Hashable, Sendable {
@@ -20,6 +19,8 @@ struct NodeFacts: Hashable, Sendable {
     var podSwapBytes: Int64 = 0
     /// True if the node has swap space, and cgroups that can limit its use apart from that of memory.
     var limitsSwap = false
+    /// The protection and throttling of memory; nil on cgroup v1.
+    var memoryQoS: MemoryQoS?
     /// The longest delay before a container is restarted.
     var crashBackOffMax = Duration.seconds(300)
     /// The processors' counters of thermal throttling, which are masked because they tell of other pods' work.
@@ -39,7 +40,4 @@ struct NodeFacts: Hashable, Sendable {
         self.allocatable = ["cpu": Quantity(cpuCores), "memory": Quantity(memoryBytes)]
         self.runtimeName = runtimeName
     }
-
-    /// The node as events refer to it.
-    var reference: CoreV1.ObjectReference { CoreV1.ObjectReference(node: self.name) }
 }

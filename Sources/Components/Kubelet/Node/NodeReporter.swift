@@ -90,7 +90,7 @@ struct NodeReporter: Sendable {
         node.status = status
         try await self.client.updateStatus(node)
         for (type, reason, message) in events {
-            self.recorder.record(self.context.node.reference, type, reason: reason, message: message)
+            self.recorder.record(self.context.nodeReference, type, reason: reason, message: message)
         }
         return true
     }

@@ -116,7 +116,6 @@ struct NodeStatusBuilder {
 
     private var declaredFeatures: [String] {
         let gates = self.configuration.features
-        guard gates.has(named: "NodeDeclaredFeatures") else { return [] }
         // Streams are passed on to the runtime as they are, and not every runtime has the current WebSocket protocols.
         return DeclaredFeature.allCases.filter { $0 != .webSockets && gates.has(named: $0.rawValue) }.map(\.rawValue)
     }
@@ -149,6 +148,7 @@ struct NodeStatusBuilder {
             $0.kubeletVersion = Self.version
             $0.operatingSystem = "linux"
             $0.architecture = self.machine.architecture
+            $0.runningInUserNamespace = self.machine.isInUserNamespace
             if self.machine.swapBytes > 0 { $0.swap = CoreV1.NodeSwapStatus { $0.capacity = self.machine.swapBytes } }
         }
     }

@@ -33,7 +33,7 @@ extension PodMachine {
             $0.reason = failure.reason
             $0.message = failure.message
             $0.startTime = self.status.startTime
-            $0.qosClass = CoreV1.PodQOSClass.of(self.pod.spec)
+            $0.qosClass = CoreV1.PodQOSClass.of(self.pod)
             $0.conditions = self.pod.status.conditions.filter { !PodConditions.isOwn($0.type) }
         }
     }

@@ -14,7 +14,8 @@ extension PodOperation {
                     container,
                     in: self.pod,
                     node: self.context.node,
-                    enforcesCPULimits: self.context.configuration.enforcesCPULimit(of: [container], in: self.pod)
+                    enforcesCPULimits: self.context.configuration.enforcesCPULimit(of: [container], in: self.pod),
+                    replacing: try await self.cgroupFiles(ofContainer: running.id)
                 )
                 try await self.cri.updateContainerResources(running.id, resources)
                 given[name] = ContainerSize(container, in: self.pod.spec)
@@ -36,6 +37,12 @@ extension PodOperation {
         let milliseconds = (self.context.clock.steady() - start) / Duration.milliseconds(1)
         self.context.counters.lifecycle.resizeDurations.record(milliseconds, for: ["\(failure == nil)"])
         return .resourcesApplied(given, failure.map { .failure($0) } ?? .success(()))
+    }
+
+    /// Returns the cgroup v2 files that a container was last given, perhaps by a kubelet with other settings.
+    private func cgroupFiles(ofContainer id: String) async throws -> [String: String] {
+        guard self.context.node.memoryQoS != nil else { return [:] }
+        return try await self.cri.containerStatus(id).resources.linux.unified
     }
 
     private func checkMemory(for request: ResizeRequest) async throws {

@@ -48,7 +48,7 @@ final class CPUManager: Sendable {
     /// The number of exclusive CPUs for a container: in a Guaranteed pod its CPU request, if that is an integer.
     /// Pods with pod-level resources get none.
     static func request(of container: CoreV1.Container, in pod: CoreV1.Pod) -> Int {
-        guard CoreV1.PodQOSClass.of(pod.spec) == .guaranteed, !pod.spec.hasPodLevelResources else { return 0 }
+        guard CoreV1.PodQOSClass.of(pod) == .guaranteed, !pod.spec.hasPodLevelResources else { return 0 }
         let resources = container.resources
         let milli = (resources.requests["cpu"] ?? resources.limits["cpu"])?.amount.milliValue ?? 0
         return milli % 1000 == 0 ? Int(milli / 1000) : 0

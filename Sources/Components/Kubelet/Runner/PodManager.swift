@@ -26,6 +26,9 @@ final class PodManager: Sendable {
     private let door: AsyncStream<Request>.Continuation
     /// Notified when a pod is added, changed or removed, so that it can watch the objects that the pod refers to.
     private let references: ReferenceWatcher?
+    private let isComplete = Mutex(false)
+    /// The changes of `reportedPods`. It must not be updated under the lock of `runners`.
+    let feed = PodFeed()
 
     init(tools: PodTools, admission: PodAdmission, references: ReferenceWatcher?) {
         self.tools = tools
@@ -93,6 +96,7 @@ final class PodManager: Sendable {
         guard staysSkipped || (!self.hasRunner(uid: uid) && GuardedWork(pod: pod).isSkipped) else {
             // In this order, or the pod could be taken for an orphan in between.
             self.deliver(pod)
+            self.announce(uid: uid)
             return self.skipped.withLock { $0[uid] = nil }
         }
         self.skipped.withLock { $0[uid] = pod }
@@ -117,7 +121,9 @@ final class PodManager: Sendable {
 
     /// Makes a pod's runner, and queues it for admission.
     private func start(_ pod: CoreV1.Pod) -> PodRunner {
-        let runner = PodRunner(pod, tools: self.tools) { self.door.yield(.change($0)) }
+        let runner = PodRunner(pod, tools: self.tools, report: { self.door.yield(.change($0)) }) {
+            self.announce(uid: $0)
+        }
         self.door.yield(.pod(runner))
         return runner
     }
@@ -139,7 +145,24 @@ final class PodManager: Sendable {
             return runners[uid]
         }
         runner?.send(.removed)
+        self.announce(uid: uid)
     }
+
+    /// Notes that the API server and the manifests have each given all their pods once.
+    func didReceiveAllPods() { self.isComplete.withLock { $0 = true } }
+
+    /// False from the kubelet's start until `didReceiveAllPods`.
+    var knowsAllPods: Bool { self.isComplete.withLock { $0 } }
+
+    /// The pods as the pods API shows them, in order of their UIDs.
+    var reportedPods: [CoreV1.Pod] {
+        self.runners.withLock { Array($0.values) }.sorted { $0.uid < $1.uid }.compactMap(\.reportedPod)
+    }
+
+    /// Finds one of `reportedPods`.
+    func reportedPod(uid: String) -> CoreV1.Pod? { self.runners.withLock { $0[uid] }?.reportedPod }
+
+    private func announce(uid: String) { self.feed.update(uid: uid) { self.reportedPod(uid: uid) } }
 
     /// Tells a pod of a change in the runtime; `event` is nil if the change is unknown. Returns false for no such pod.
     @discardableResult
@@ -190,6 +213,12 @@ final class PodManager: Sendable {
         self.runners.withLock { $0[uid] }?.shared.volumePlaces ?? [:]
     }
 
+    /// The certificates of all pods' projected volumes.
+    var certificates: [PodCertificate] {
+        let runners = self.runners.withLock { Array($0.values) }
+        return runners.flatMap { runner in runner.shared.certificates.withLock { $0.values.joined() } }
+    }
+
     /// True if the pod belongs on this node, so that what it has there must not be cleaned up.
     func knows(uid: String) -> Bool { self.hasRunner(uid: uid) || self.skipped.withLock { $0[uid] != nil } }
 
@@ -235,6 +264,7 @@ final class PodManager: Sendable {
             return runners[runner.uid] != nil
         }
         if !hasSuccessor { self.references?.release(uid: runner.uid) }
+        self.announce(uid: runner.uid)
     }
 }
 

@@ -30,7 +30,7 @@ extension PodOperation {
             self.shared.allowedImages.withLock({ $0[container.name] != image.id })
         else { return true }
         if let wanted = self.tools.pulls?.requirement(for: image) {
-            let proofs = await self.credentials(for: container.image).flatMap(\.proofs)
+            let proofs = await self.credentials(for: container.image).found.flatMap(\.proofs)
             guard proofs.contains(where: { wanted.contains($0) }) else { return false }
         }
         self.shared.allowedImages.withLock { $0[container.name] = image.id }
@@ -42,7 +42,8 @@ extension PodOperation {
             return .failure(OperationError("container \(name) is not in the pod"))
         }
         let start = self.context.clock.steady()
-        let candidates = await self.credentials(for: container.image) + self.nodeCredentials(for: container.image)
+        let (own, missingSecrets) = await self.credentials(for: container.image)
+        let candidates = await own + self.nodeCredentials(for: container.image)
         let sandboxConfig: CRI.PodSandboxConfig
         do {
             sandboxConfig = try await self.sandboxConfig()
@@ -70,6 +71,12 @@ extension PodOperation {
                 failure = OperationError("\(error)")
                 if Task.isCancelled { break }
             }
+        }
+        if !missingSecrets.isEmpty, !Task.isCancelled {
+            let text =
+                "Unable to retrieve some image pull secrets (\(missingSecrets.joined(separator: ", "))); "
+                + "attempting to pull the image may not succeed."
+            self.tools.cluster.record(.warning("FailedToRetrieveImagePullSecret", text), about: self.pod)
         }
         return .failure(failure)
     }
@@ -116,19 +123,17 @@ extension PodOperation {
         return found.map { Credential(auth: $0) }
     }
 
-    /// The credentials for the image's registry from the pod's `imagePullSecrets`, the most specific first.
-    private func credentials(for image: String) async -> [Credential] {
+    /// The credentials for the image's registry from the pod's `imagePullSecrets`, the most specific first, and the
+    /// names of the Secrets that could not be read.
+    private func credentials(for image: String) async -> (found: [Credential], missingSecrets: [String]) {
         let namespace = self.pod.metadata.namespace
         var logins = PullSecretLogins(for: image)
         var names: Set<String> = []
+        var missing: [String] = []
         for reference in self.pod.spec.imagePullSecrets where names.insert(reference.name).inserted && !Task.isCancelled
         {
             guard let secret = try? await self.tools.cluster.secret(reference.name, namespace: namespace) else {
-                let text =
-                    "Unable to retrieve some image pull secrets (\(reference.name)); "
-                    + "attempting to pull the image may not succeed."
-                let event = PodEvent.warning("FailedToRetrieveImagePullSecret", text)
-                self.tools.cluster.record(event, about: self.pod)
+                missing.append(reference.name)
                 continue
             }
             GuardedWork(pod: self.pod).run { logins.add(secret) }
@@ -139,10 +144,11 @@ extension PodOperation {
                 + "only the most specific ones are tried."
             self.tools.cluster.record(.warning("TooManyImagePullLogins", text), about: self.pod)
         }
-        return logins.credentials.map { auth, secret in
+        let found = logins.credentials.map { auth, secret in
             // A copy of the Secret has the same content, and a Secret whose password was changed the same identity.
             let content = [auth.serverAddress, auth.username, auth.password, auth.identityToken]
             return Credential(auth: auth, proofs: [HashName.sha256(content.joined(separator: "\n")), secret])
         }
+        return (found, missing)
     }
 }

@@ -11,6 +11,8 @@ struct PodOperation: Sendable {
     /// The state that one pod's operations leave for later ones. State: `Mutex`.
     final class Shared: Sendable {
         let tokens = PodTokens()
+        /// The certificates of the pod's projected volumes, by the volume's name.
+        let certificates = Mutex<[String: [PodCertificate]]>([:])
         /// The pod's mounted volumes, by name.
         let volumes = Mutex<[String: MountedVolume]>([:])
         /// False once the pod is to be stopped, so that no step of its set-up is waited for any more.

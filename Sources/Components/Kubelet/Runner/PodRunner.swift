@@ -28,6 +28,8 @@ final class PodRunner: Sendable {
     /// True if the Pod object is gone, so that it cannot be written and the node may no longer ask for it.
     private let isGone = Mutex(false)
     private let report: @Sendable (Change) -> Void
+    /// Gets the pod's UID whenever `reportedPod` may have changed.
+    private let announce: @Sendable (String) -> Void
     /// The last known health of each container's devices, which stays in the status after they are given back.
     private let deviceHealth = Mutex<[String: [CoreV1.ResourceStatus]]>([:])
     /// The state machine's next wake-up time.
@@ -36,12 +38,14 @@ final class PodRunner: Sendable {
     init(
         _ pod: CoreV1.Pod,
         tools: PodTools,
-        report: @escaping @Sendable (Change) -> Void = { _ in }
+        report: @escaping @Sendable (Change) -> Void = { _ in },
+        announce: @escaping @Sendable (String) -> Void = { _ in }
     ) {
         self.uid = pod.metadata.uid
         self.first = pod
         self.tools = tools
         self.report = report
+        self.announce = announce
         self.shown = Mutex(pod)
         (self.inputs, self.inbox) = AsyncStream.makeStream()
         // The pod is the first input, ahead of any change that arrives while it waits for admission.
@@ -65,6 +69,26 @@ final class PodRunner: Sendable {
 
     /// The pod as it is now.
     var pod: CoreV1.Pod { self.shown.withLock { $0 } }
+
+    /// The pod with the status that the kubelet reports, written or not; nil once the API no longer has the pod.
+    var reportedPod: CoreV1.Pod? {
+        guard !self.isRemoved else { return nil }
+        var pod = self.pod
+        pod.status = self.statuses.reported.map { StatusManager.merge($0, over: pod.status) } ?? self.unverifiedStatus
+        return pod
+    }
+
+    /// The status with which the pod arrived. Nobody has looked at its containers yet, so it does not count as ready.
+    private var unverifiedStatus: CoreV1.PodStatus {
+        var status = self.first.status
+        if status.phase.isEmpty { status.phase = .pending }
+        if let index = status.conditions.firstIndex(where: { $0.type == .ready && $0.status == .true }) {
+            status.conditions[index].status = .false
+            status.conditions[index].reason = "ContainersNotReady"
+            status.conditions[index].message = "Kubelet is initializing pod containers"
+        }
+        return status
+    }
 
     /// True once the API no longer has the pod, whose containers may still be terminating.
     var isRemoved: Bool { self.isGone.withLock { $0 } }
@@ -107,6 +131,7 @@ final class PodRunner: Sendable {
                     pendingSince = nil
                 }
                 self.compareStatus(machine, after: input)
+                self.announce(self.uid)
                 for action in actions { self.perform(action, snapshot, in: &group) }
                 if snapshot.status.isOver { await self.release() }
                 if machine.isFinished { break }

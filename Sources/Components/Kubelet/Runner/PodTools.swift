@@ -18,6 +18,8 @@ final class PodTools: Sendable {
     let users: UserNamespaces
     /// Serializes the work on each volume that no CSI driver manages.
     let volumeLock = KeyedLock()
+    /// Lets one key of each type be made at a time, so that pods cannot fill all processors with making RSA keys.
+    let keyLock = KeyedLock()
     /// Signalled to have the node's status reported at once.
     let statusWakeup = WakeupSignal()
 

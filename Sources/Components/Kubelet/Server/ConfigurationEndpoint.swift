@@ -22,6 +22,7 @@ struct ConfigurationEndpoint {
             "resolvConf": .string(configuration.resolvConfPath),
             "seccompDefault": .bool(configuration.filtersAllCalls),
             "memorySwap": ["swapBehavior": .string(configuration.swapBehavior.rawValue)],
+            "memoryReservationPolicy": .string(configuration.memoryReservation.rawValue),
             "maxPods": .integer(Int64(configuration.maxPods)),
             "podLogsDir": .string(configuration.podLogsDirectory),
             "containerLogMaxSize": .string(Quantity(configuration.logMaxBytes, format: .binarySI).description),
@@ -59,6 +60,7 @@ struct ConfigurationEndpoint {
                 JSONObject(amounts.sorted { $0.key < $1.key }.map { ($0.key, .string($0.value.description)) })
             )
         }
+        fields["memoryThrottlingFactor"] = configuration.memoryThrottlingFactor.map { .double($0) }
         if let cpus = configuration.reservedCPUs { fields["reservedSystemCPUs"] = .string("\(cpus)") }
         if !configuration.shutdownPeriods.isEmpty {
             fields["shutdownGracePeriodByPodPriority"] = .array(

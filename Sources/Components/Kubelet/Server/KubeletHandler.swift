@@ -10,6 +10,9 @@ internal import VolumeCopies
 
 /// Answers the requests to the kubelet's server.
 struct KubeletHandler: HTTPHandler {
+    /// The first segments of the paths that take only GET, since other methods are authorized by other verbs.
+    private static let readOnlyPaths: Set<String> = ["containerLogs", "logs", "pods", "runningpods"]
+
     let context: KubeletContext
     let provider: StatsProvider
     let pods: PodManager
@@ -50,6 +53,11 @@ struct KubeletHandler: HTTPHandler {
                 body: ByteBuffer(string: page.text)
             )
         }
+        if request.head.method != "GET", Self.readOnlyPaths.contains(target.segments.first ?? "") {
+            let headers: HTTPHeaders = ["allow": "GET", "content-type": "text/plain; charset=utf-8"]
+            let body = ByteBuffer(string: "405: Method Not Allowed")
+            return try await response.respond(status: 405, headers: headers, body: body)
+        }
         switch target.segments.first {
         case "healthz":
             self.context.counters.health.record("ping", type: "healthz", isGood: true)
@@ -61,7 +69,7 @@ struct KubeletHandler: HTTPHandler {
         case "configz" where target.segments.count == 1:
             let settings = ConfigurationEndpoint(configuration: self.context.configuration).json
             try await Self.reply(response, status: 200, bytes: settings.encoded, type: "application/json")
-        case "logs" where request.head.method == "GET":
+        case "logs":
             try await Self.logs(path: request.head.path, target: target, to: response)
         case "pods":
             let list = CoreV1.PodList { $0.items = self.pods.pods }

@@ -11,8 +11,7 @@ enum StaticPodManifest {
         _ bytes: [UInt8],
         path: String,
         nodeName: String,
-        now: Instant,
-        features: FeatureGates = FeatureGates()
+        now: Instant
     ) throws(OperationError) -> CoreV1.Pod {
         var pod: CoreV1.Pod
         do {
@@ -28,6 +27,7 @@ enum StaticPodManifest {
             throw OperationError("\(path) holds a pod without a name or without containers")
         }
         Defaults.apply(to: &pod)
+        PodLevelDefaults.apply(to: &pod.spec)
         let hash = Self.hash(bytes + Array("\(path)\0\(nodeName)".utf8))
         pod.metadata.name += "-\(nodeName.lowercased())"
         if pod.metadata.namespace.isEmpty { pod.metadata.namespace = "default" }
@@ -50,7 +50,7 @@ enum StaticPodManifest {
             throw OperationError("\(path) holds an invalid pod: \(problem)")
         }
         // The pod would run unseen, because the API server refuses such a mirror pod.
-        if features.has(.preventStaticPodAPIReferences), let resource = pod.spec.firstAPIReference {
+        if let resource = pod.spec.firstAPIReference {
             throw OperationError("\(path) holds an invalid pod: static pods may not reference \(resource)")
         }
         pod.spec.nodeName = nodeName

@@ -98,9 +98,8 @@ final class StaticPodSource: Sendable {
                 if self.context.configuration.sharesPodManifestPath, StaticPodFile(bytes) == .otherObjects {
                     return nil
                 }
-                let features = self.context.node.features
                 return .success(
-                    try StaticPodManifest.pod(bytes, path: path, nodeName: nodeName, now: now, features: features)
+                    try StaticPodManifest.pod(bytes, path: path, nodeName: nodeName, now: now)
                 )
             } catch let error as OperationError {
                 return .failure(error)

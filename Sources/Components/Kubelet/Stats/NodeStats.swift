@@ -62,7 +62,7 @@ struct NodeStats {
     private func memory(_ memory: NodeUsageReader.Memory) -> JSONValue {
         let reading = memory.reading
         var fields: JSONObject = [
-            "time": StatsFields.time(self.fields.now), "availableBytes": .integer(reading.available),
+            "time": StatsFields.time(self.fields.now), "availableBytes": .integer(memory.availableBesideHugePages),
             "usageBytes": .integer(memory.used),
             "workingSetBytes": .integer(reading.capacity - reading.available),
         ]

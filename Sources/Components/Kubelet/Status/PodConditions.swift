@@ -15,9 +15,10 @@ struct PodConditions {
     /// True if the kubelet alone owns this condition type.
     static func isOwn(_ type: CoreV1.PodConditionType) -> Bool { Self.owned.contains(type) }
 
+    /// - Parameter sandboxProblem: the reason why containers cannot be started; nil if the sandbox is ready.
     func make(
         phase: CoreV1.PodPhase,
-        isSandboxReady: Bool,
+        sandboxProblem: String?,
         isInitialized: Bool,
         initContainers: [CoreV1.ContainerStatus],
         containers: [CoreV1.ContainerStatus]
@@ -28,7 +29,12 @@ struct PodConditions {
             sidecars: self.sidecars(initContainers)
         )
         let own = [
-            self.condition(.podReadyToStartContainers, isTrue: isSandboxReady),
+            self.condition(
+                .podReadyToStartContainers,
+                isTrue: sandboxProblem == nil,
+                reason: sandboxProblem == nil ? "" : "PodSandboxNotReady",
+                message: sandboxProblem ?? ""
+            ),
             self.initialized(phase: phase, isInitialized: isInitialized, initContainers),
             self.ready(containersReady),
             self.condition(

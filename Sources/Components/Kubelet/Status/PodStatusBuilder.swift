@@ -31,6 +31,12 @@ struct PodStatusBuilder {
         self.observation.sandboxes.first.flatMap { $0.isReady ? $0 : nil }
     }
 
+    private var sandboxProblem: String? {
+        // The message of a pod that has ended does not change when its sandbox is removed, which would cost a write.
+        if !self.isOver, self.observation.sandboxes.isEmpty { return "no pod sandbox exists" }
+        return self.isOver || self.sandbox == nil ? "pod sandbox is not ready" : nil
+    }
+
     private var lifecycle: PodLifecycle {
         PodLifecycle(
             initContainers: self.initContainers,
@@ -71,7 +77,7 @@ struct PodStatusBuilder {
         )
         status.conditions = conditions.make(
             phase: conditionsPhase,
-            isSandboxReady: self.sandbox != nil && !self.isOver,
+            sandboxProblem: self.sandboxProblem,
             isInitialized: wasInitialized,
             initContainers: status.initContainerStatuses,
             containers: status.containerStatuses

@@ -17,7 +17,7 @@ struct StatusManager: Sendable {
     }
 
     /// The status that the kubelet reports; nil until it has computed one.
-    private var status: CoreV1.PodStatus?
+    private(set) var status: CoreV1.PodStatus?
     /// The Pod object as last seen, which for a static pod is its mirror pod; nil if there is none.
     private var object: CoreV1.Pod?
     /// The version of the last object from the informer.

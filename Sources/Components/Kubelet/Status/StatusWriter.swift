@@ -25,6 +25,9 @@ final class StatusWriter: Sendable {
     /// True if no status is left to write.
     var isWritten: Bool { if case .write = self.manager.withLock({ $0.next }) { false } else { true } }
 
+    /// The status that the kubelet reports; nil until it has computed one.
+    var reported: CoreV1.PodStatus? { self.manager.withLock { $0.status } }
+
     /// Updates the status manager, and wakes the writer if there is work.
     func update(_ body: (inout StatusManager) -> Void) {
         let step = self.manager.withLock { manager in

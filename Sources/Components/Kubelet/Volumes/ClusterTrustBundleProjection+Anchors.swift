@@ -4,7 +4,7 @@ internal import KubernetesAPI
 extension CoreV1.ClusterTrustBundleProjection {
     /// The file's content: the trust anchors of the bundles that it selects, each once and in canonical PEM (KEP-3257).
     /// - Throws: if it selects none and is not optional.
-    func anchors(among bundles: [CertificatesV1beta1.ClusterTrustBundle]) throws(OperationError) -> String {
+    func anchors(among bundles: [CertificatesV1.ClusterTrustBundle]) throws(OperationError) -> String {
         let selector = self.labelSelector.flatMap { try? LabelSelector($0) }
         let selected = bundles.filter { bundle in
             if let name = self.name { return bundle.metadata.name == name }
@@ -12,7 +12,9 @@ extension CoreV1.ClusterTrustBundleProjection {
         }
         guard !selected.isEmpty || self.optional == true else {
             throw OperationError(
-                self.name.map { "clustertrustbundle.certificates.k8s.io \"\($0)\" not found" }
+                self.name.map {
+                    "while getting ClusterTrustBundle: clustertrustbundle.certificates.k8s.io \"\($0)\" not found"
+                }
                     ?? "combination of signerName and labelSelector matched zero ClusterTrustBundles"
             )
         }

@@ -20,7 +20,9 @@ struct PayloadBuilder {
     let references: ReferencedObjects
     /// The tokens, by their projections. Several volumes may have different tokens under the same path.
     var tokens: [CoreV1.ServiceAccountTokenProjection: Token] = [:]
-    var trustBundles: [CertificatesV1beta1.ClusterTrustBundle] = []
+    var trustBundles: [CertificatesV1.ClusterTrustBundle] = []
+    /// The keys and certificates, by their projections.
+    var credentials: [CoreV1.PodCertificateProjection: PodCertificate.Credential] = [:]
 
     /// Throws if `sizeBytes` exceeds the limit for one pod's volumes.
     static func check(sizeBytes: Int) throws(OperationError) {
@@ -78,9 +80,16 @@ struct PayloadBuilder {
         if let bundle = projection.clusterTrustBundle {
             try self.addCredential(bundle.anchors(among: self.trustBundles), at: bundle.path, mode, to: &payload)
         }
+        if let projection = projection.podCertificate, let credential = self.credentials[projection] {
+            let files = [
+                (projection.credentialBundlePath, credential.key + credential.chain),
+                (projection.keyPath, credential.key), (projection.certificateChainPath, credential.chain),
+            ]
+            for (path, text) in files where !path.isEmpty { try self.addCredential(text, at: path, mode, to: &payload) }
+        }
     }
 
-    /// Adds a token or a trust bundle. If the pod has one user or an `fsGroup`, only they may read it.
+    /// Adds a token, a key or certificates. If the pod has one user or an `fsGroup`, only they may read it.
     private func addCredential(
         _ text: String,
         at path: String,

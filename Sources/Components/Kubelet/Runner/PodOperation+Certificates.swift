@@ -1,0 +1,81 @@
+internal import Core
+internal import Identity
+internal import KubernetesAPI
+internal import Logging
+internal import Logs
+internal import Synchronization
+
+/// The certificates of a pod's projected volumes. They advance whenever their volume is mounted or refreshed.
+extension PodOperation {
+    /// The time that a mount waits for signers, so that a prompt one causes no `FailedMount` event.
+    private static let signerTimeout = Duration.seconds(5)
+    /// The most certificates of one pod. The kubelet makes their keys outside the pod's cgroup.
+    private static let certificatesMax = 32
+
+    /// Takes the steps that are due for a volume's certificates, and returns their states.
+    func certificates(of volume: CoreV1.Volume) async throws -> [PodCertificate] {
+        let projections = Self.certificateSources(of: volume)
+        guard !projections.isEmpty else { return [] }
+        let count = self.pod.spec.volumes.flatMap(Self.certificateSources).count
+        guard count <= Self.certificatesMax else {
+            throw OperationError("the pod has \(count) podCertificate sources, and may have \(Self.certificatesMax)")
+        }
+        let clock = self.context.clock
+        // A volume has one mount at a time, so nobody else changes these meanwhile.
+        var certificates =
+            self.shared.certificates.withLock { $0[volume.name] }
+            ?? projections.map { PodCertificate($0, now: clock.steady()) }
+        var deadline: Instant?
+        while true {
+            for index in certificates.indices where self.isWanted() { await self.advance(&certificates[index]) }
+            self.shared.certificates.withLock { [certificates] in $0[volume.name] = certificates }
+            let now = clock.steady()
+            let end = deadline ?? now + Self.signerTimeout
+            deadline = end
+            let next = certificates.filter(\.awaitsFirst).compactMap { $0.dueAt(now: now, wall: clock.now()) }.min()
+            guard let next, next < end, self.isWanted() else { return certificates }
+            try await clock.sleep(for: next - now)
+        }
+    }
+
+    private static func certificateSources(of volume: CoreV1.Volume) -> [CoreV1.PodCertificateProjection] {
+        volume.volumeSource.projected?.sources.compactMap(\.podCertificate) ?? []
+    }
+
+    private func advance(_ certificate: inout PodCertificate) async {
+        let clock = self.context.clock
+        var events = certificate.takeWarnings(wall: clock.now())
+        defer { for event in events { self.tools.cluster.record(event, about: self.pod) } }
+        guard let step = certificate.step(now: clock.steady(), wall: clock.now()) else { return }
+        do {
+            switch step {
+            case .request:
+                let name = try await self.request(&certificate)
+                certificate.didRequest(name: name, now: clock.steady())
+            case .read(let name):
+                let found = try await self.tools.cluster.certificateRequest(name, of: self.pod)
+                let jitter = Duration.seconds(Int.random(in: 0..<PodCertificate.jitterSecondsMax))
+                let event = certificate.didRead(found, jitter: jitter, now: clock.steady(), wall: clock.now())
+                if let event { events.append(event) }
+            }
+            self.context.logger.succeeded(to: "request pod certificates")
+        } catch {
+            self.context.logger.failed(to: "request pod certificates", cause: error)
+            certificate.didFail(error, now: clock.steady())
+        }
+    }
+
+    /// Creates a PodCertificateRequest, and returns its name.
+    private func request(_ certificate: inout PodCertificate) async throws -> String {
+        let key = if let key = certificate.nextKey { key } else { try await self.makeKey(certificate.projection) }
+        certificate.nextKey = key
+        return try await self.tools.cluster.requestCertificate(for: self.pod, certificate.projection, key.request)
+    }
+
+    private func makeKey(_ projection: CoreV1.PodCertificateProjection) async throws -> PodKey {
+        guard let kind = PodKey.Kind(rawValue: projection.keyType) else {
+            throw OperationError("unknown key type \"\(projection.keyType)\"")
+        }
+        return try await self.tools.keyLock.with(kind.rawValue) { try await FileThreads.run { try PodKey(kind) } }
+    }
+}
