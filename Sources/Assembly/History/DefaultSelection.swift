@@ -7,6 +7,7 @@ package struct DefaultSelection {
     /// The resources that follow from others, and change all the time.
     private static let derived: Set = [
         "events", "events.events.k8s.io", "endpoints", "leases.coordination.k8s.io", "ipaddresses.networking.k8s.io",
+        "podcertificaterequests.certificates.k8s.io",
     ]
 
     private let session: Session

@@ -35,7 +35,10 @@ extension Manifest {
         if let owner = self.metadata.controllerReference {
             return !self.isClaim || owner.kind == "Pod"
         }
-        return self.title == "configmap/kube-root-ca.crt"
+        let isServingBundle =
+            self.resource.objectPrefix == "clustertrustbundle.certificates.k8s.io"
+            && self.json["spec"]?["signerName"] == "kubernetes.io/kube-apiserver-serving"
+        return isServingBundle || self.title == "configmap/kube-root-ca.crt"
     }
 
     /// True for a PersistentVolume whose storage has been deleted with it.

@@ -41,6 +41,7 @@ struct Recreation {
             guard deleted.json["spec"]?["source"]?["persistentVolumeClaimName"] != nil else { break }
             throw CommandError("\(deleted.title) does not come back, since it would copy its PVC's present data")
         case "job.batch": self.prepareJob()
+        case "horizontalpodautoscaler.autoscaling": self.prepareAutoscaler(deleted)
         case "persistentvolumeclaim":
             self.claim = try await ClaimRecovery(deleted, at: revision, session)
             self.object.json.edit(as: CoreV1.PersistentVolumeClaim.self) { [claim] in claim?.prepare(&$0) }
@@ -95,6 +96,17 @@ struct Recreation {
                 job.spec.template.metadata.labels[key] = nil
             }
         }
+    }
+
+    /// Only its status tells an autoscaler that a zero is its own, and a new one has no status.
+    private mutating func prepareAutoscaler(_ deleted: Manifest) {
+        let autoscaler = AutoscalingV2.HorizontalPodAutoscaler(viewing: deleted.json)
+        guard autoscaler.status.conditions.contains(where: { $0.type == .scaledToZero && $0.status == .true }) else {
+            return
+        }
+        let target = autoscaler.spec.scaleTargetRef
+        let title = TerminalText.clean("\(target.kind.lowercased())/\(target.name)")
+        self.warnings.append("\(deleted.title) had scaled \(title) to zero, and resumes only when you scale that to 1")
     }
 
     /// A token is bound to its account's UID, and the token controller deletes a Secret that names another.
