@@ -31,7 +31,7 @@ struct KubeletFlagsTests {
         evictionHard: {memory.available: 5%, "nodefs.available": 1Gi}
         evictionPressureTransitionPeriod: 0s
         failSwapOn: false
-        featureGates: {HPAScaleToZero: true, Flying: true}
+        featureGates: {HPAScaleToZero: false, Flying: true}
         fileCheckFrequency: 0s
         healthzPort: 0
         imageMaximumGCAge: 1h
@@ -83,7 +83,7 @@ struct KubeletFlagsTests {
         #expect(configuration.healthzPort == nil)
         #expect(configuration.kubeReserved.mapValues(\.description) == ["cpu": "500m", "memory": "1Gi"])
         #expect(configuration.maxPods == 110)
-        #expect(configuration.features.has(.hpaScaleToZero))
+        #expect(!configuration.features.has(.hpaScaleToZero))
         #expect(configuration.filtersAllCalls)
         #expect(configuration.crashBackOffMax == .seconds(45))
         #expect(throws: (any Error).self) { try Self.settings(["--max-container-restart-period=301s"]) }

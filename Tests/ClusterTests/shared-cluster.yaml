@@ -1,12 +1,6 @@
 # The settings of the clusters that transcripts share. They shorten the timers for which tests would wait.
 apiVersion: martlet.io/v1
 kind: ClusterConfiguration
-# These features are off by default, and do nothing until a test uses them.
-featureGates:
-  ClusterTrustBundle: true
-  ClusterTrustBundleProjection: true
-  DRADeviceTaintRules: true
-  HPAScaleToZero: true
 apiServer:
   runtimeConfig: [resource.k8s.io/v1beta1=true]
 dashboard:

@@ -67,7 +67,7 @@ struct ClusterDecisionTests {
         #expect(refusers(to: 33) == ["a", "old"])
         #expect(refusers(to: 31) == ["new"])
         #expect(refusers(to: 30) == ["v1.32 to v1.30 skips a minor version", "new"])
-        #expect(VersionSkew.minor(in: ProgramVersion.text) == 36)
+        #expect(VersionSkew.minor(in: ProgramVersion.text) == 37)
     }
 
     @Test func aMemberDepartsOnlyAfterAnUnbrokenSilence() {
