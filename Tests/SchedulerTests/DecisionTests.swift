@@ -80,7 +80,7 @@ struct DecisionTests {
         #expect(
             self.message(self.pod(cpu: "1"), cluster)
                 == "0/3 nodes are available: 1 Insufficient cpu, 1 node(s) had untolerated taint(s), "
-                + "1 node(s) were unschedulable. no new claims to deallocate, preemption: 0/3 nodes are available: "
+                + "1 node(s) were unschedulable. preemption: 0/3 nodes are available: "
                 + "1 No preemption victims found for incoming pod, 2 Preemption is not helpful for scheduling."
         )
     }

@@ -100,7 +100,7 @@ final class DynamicResourcesTests {
             let results = reservations.flatMap(\.allocation.devices.results)
             return "\(node): " + results.map { "\($0.request)=\($0.pool)/\($0.device)" }.joined(separator: " ")
         case .report(_, let message, _), .reportError(_, let message):
-            return String(message.split(separator: ", preemption: ")[0]).replacing(
+            return String(message.split(separator: " preemption: ")[0]).replacing(
                 "0/2 nodes are available: ",
                 with: ""
             )
@@ -129,7 +129,7 @@ final class DynamicResourcesTests {
         return written
     }
 
-    private static let shortage = "2 cannot allocate all claims. still not schedulable"
+    private static let shortage = "2 cannot allocate all claims."
     private static let error = "running \"DynamicResources\" filter plugin: "
 
     @Test func aDeviceIsGivenOnceUntilItIsFreeAgain() throws {
@@ -154,6 +154,14 @@ final class DynamicResourcesTests {
         #expect(self.next() == "n2: r0=p/d0")
     }
 
+    @Test func aConfigurationListsItsRequestsUnlessItIsForAll() throws {
+        try self.publish([0, 0])
+        let configs = ["r0", "r0, r1"].map { "{requests: [\($0)], opaque: {driver: d.io}}" }.joined(separator: ", ")
+        try self.ask("a", ["", ""], more: "config: [\(configs)]")
+        let claim = try #require(self.finish(self.step()).first)
+        #expect(claim.status.allocation?.devices.config.map(\.requests) == [[], ["r0"], []])
+    }
+
     @Test func aFailedWriteGivesTheDevicesBack() throws {
         try self.publish([0])
         try self.ask("a")
@@ -167,7 +175,7 @@ final class DynamicResourcesTests {
         try self.ask("a")
         let step = self.step()
         try self.addPod("b", claim: "resourceClaimName: a")
-        #expect(self.next() == "resource claim ns/a is in the process of being allocated. no new claims to deallocate")
+        #expect(self.next() == "resource claim ns/a is in the process of being allocated.")
         let claim = try #require(self.finish(step).first)
         #expect(claim.status.allocation?.nodeSelector?.nodeSelectorTerms.first?.matchExpressions.first?.key == "rack")
         #expect([self.next(), self.next()] == ["bind a to n2", "n2: r0=p/d0"])
@@ -181,11 +189,11 @@ final class DynamicResourcesTests {
         var claim = try #require(self.finish(self.step()).first)
         #expect(self.next() == "bind a to n2")
         try self.addPod("b", claim: "resourceClaimName: a", more: "nodeSelector: {rack: '1'}")
-        #expect(self.next().hasSuffix("1 resourceclaim not available on the node. still not schedulable"))
+        #expect(self.next().hasSuffix("1 resourceclaim not available on the node."))
         claim.status.reservedFor = []
         self.set(claim)
         #expect(self.next() == "deallocate a")
-        #expect(self.next().hasSuffix("deallocation of ResourceClaim completed"))
+        #expect(self.next().hasSuffix("deallocation of ResourceClaim completed,"))
     }
 
     private static func numa(_ test: String) -> String {
@@ -212,7 +220,7 @@ final class DynamicResourcesTests {
         (["count: 4"], "constraints: [{distinctAttribute: d.io/numa}]", Self.shortage),
         (
             [Self.numa("other")], "",
-            "\(Self.error)claim ns/a: selector #0: CEL runtime error: no such key"
+            "\(Self.error)claim ns/a: selector #0 on device d.io/p/d0: CEL runtime error: no such key: other. consider "
         ),
     ])
     func requestsAreMetTogether(requests: [String], more: String, expected: String) throws {
@@ -276,6 +284,14 @@ final class DynamicResourcesTests {
         #expect(self.next() == "n2: r0=p/d0 r1=p/d0 r2=p/d0")
     }
 
+    @Test func aRoundedShareIsWrittenLikeItsStep() throws {
+        let capacity = "{value: 8k, requestPolicy: {default: 1k, validRange: {min: 1k, step: 1k}}}"
+        try self.publish([0], each: "allowMultipleAllocations: true, capacity: {m: \(capacity)}")
+        try self.ask("a", ["capacity: {requests: {m: '2500'}}"])
+        let claim = try #require(self.finish(self.step()).first)
+        #expect(claim.status.allocation?.devices.results.first?.consumedCapacity["m"]?.string == "3k")
+    }
+
     /// Makes the pod `a` wait for a device, and returns its claim.
     private func waitForDevice() throws -> Claim {
         try self.publish([0], each: "bindingConditions: [Up], bindingFailureConditions: [Down]")
@@ -336,7 +352,7 @@ final class DynamicResourcesTests {
         let claim = try #require(self.finish(self.step()).first)
         if case .bind(let pod, _) = self.step() { self.machine.bindingFailed(of: pod, message: "no", now: self.now) }
         #expect([self.next(), self.next()] == ["no", "delete made"])
-        #expect(self.next() == "2 cannot schedule extended resource claim. deletion of ResourceClaim completed")
+        #expect(self.next() == "2 cannot schedule extended resource claim. deletion of ResourceClaim completed,")
         self.machine.claimChanged(ObjectKey(claim.metadata), to: nil, now: self.now)
         #expect(self.next() == "n2: container-0-request-0=p/d0")
     }
@@ -366,7 +382,7 @@ final class DynamicResourcesTests {
         try self.addPod("a", claim: "resourceClaimTemplateName: t")
         #expect(self.next() == "nothing")
         try self.addPod("b", claim: "resourceClaimName: c")
-        #expect(self.next() == "could not find ResourceClaim \"ns/c\". no new claims to deallocate")
+        #expect(self.next() == "could not find ResourceClaim \"ns/c\".")
         self.set(try Self.parse("{metadata: {namespace: ns, name: c}, spec: {devices: {requests: [\(Self.unknown)]}}}"))
         #expect(self.next().hasPrefix("request r: device class tpu does not exist."))
     }

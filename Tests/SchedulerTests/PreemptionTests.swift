@@ -109,7 +109,7 @@ struct PreemptionTests {
     @Test func whoMayNotPreemptIsTold() {
         let cluster = self.cluster(["n1": [self.pod("a", cpu: "4")]])
         let polite = self.pod("new", priority: 100) { $0.spec.preemptionPolicy = "Never" }
-        let head = "0/1 nodes are available: 1 Insufficient cpu. no new claims to deallocate, preemption: "
+        let head = "0/1 nodes are available: 1 Insufficient cpu. preemption: "
         #expect(self.message(polite, cluster) == head + "not eligible due to preemptionPolicy=Never.")
         let none = "0/1 nodes are available: 1 No preemption victims found for incoming pod."
         #expect(self.message(self.pod("new"), cluster) == head + none)

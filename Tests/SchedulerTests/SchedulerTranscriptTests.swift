@@ -72,7 +72,7 @@ private struct SchedulerDriver: ~Copyable {
             case .wait(let until): return lines + ["next attempt in \(DurationText.rounded(until - self.now))"]
             case .report(let pod, let message, let withdrawsNomination):
                 let text = "\(pod.key.name): \(message)"
-                    .replacing(" no new claims to deallocate, preemption: ", with: "\n  preemption: ")
+                    .replacing(" preemption: ", with: "\n  preemption: ")
                 lines += text.split(separator: "\n").map(String.init)
                 if withdrawsNomination { self.update(pod.pod) { $0.status.nominatedNodeName = "" } }
             case .reportError(let pod, let message):

@@ -86,12 +86,12 @@ struct VolumeBindingTests {
         cluster.volumes.set(Self.volume("v", on: "n2"), named: "v")
         #expect(self.decide(cluster) == .node("n2"))
         cluster.removeNode("n2")
-        let conflict = "2 node(s) didn't match PersistentVolume's node affinity. no new claims to deallocate"
+        let conflict = "2 node(s) didn't match PersistentVolume's node affinity."
         let preemption = "0/2 nodes are available: 2 Preemption is not helpful for scheduling."
         #expect(
             self.decide(cluster)
                 == .unschedulable(
-                    message: "0/2 nodes are available: \(conflict), preemption: \(preemption)",
+                    message: "0/2 nodes are available: \(conflict) preemption: \(preemption)",
                     plugins: [.volumeBinding]
                 )
         )

@@ -430,6 +430,7 @@ extension CoreV1.Pod {
 
     /// The scheduler's reasons against the nodes, without its account of how it tried to make room.
     var schedulerVerdict: String {
+        // Before Kubernetes 1.37, that account began with a remark on ResourceClaims.
         [" preemption:", " no new claims to deallocate", " still not schedulable"]
             .reduce(self.condition(.podScheduled).message) { $0.cut(at: $1).head }
     }

@@ -66,12 +66,12 @@ struct SchedulerMachine: ~Copyable {
         guard !hasEnded else { return }
         guard node.isEmpty else { return self.place(pod, on: node) }
         guard !pod.traits.isTerminating else { return self.remove(pod.key) }
-        guard let profile = self.profile(of: pod), !profile.obeysGates || pod.pod.spec.schedulingGates.isEmpty else {
-            return
-        }
+        guard let profile = self.profile(of: pod) else { return }
+        // Room is also kept for a pod that cannot be queued yet.
         if status.nominatedNodeName != (isReplaced ? "" : old?.status.nominatedNodeName ?? "") {
             self.nominate(pod, to: status.nominatedNodeName)
         }
+        guard !profile.obeysGates || pod.pod.spec.schedulingGates.isEmpty else { return }
         // PreEnqueue: claims that are being made from templates are no reason for a failed attempt.
         if pod.hasResourceClaims,
             pod.pod.spec.resourceClaims.contains(where: { ResourceClaims.reference($0, of: pod.pod) == .pending })

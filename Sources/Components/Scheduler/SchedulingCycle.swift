@@ -19,7 +19,7 @@ struct SchedulingCycle {
         var plugins: Set<SchedulerPlugin> = []
         /// The outcome of preemption; nil if it was not tried.
         var preemption: Preemption.Outcome?
-        /// The verdict of DynamicResources' PostFilter; nil if it is disabled.
+        /// The verdict of DynamicResources' PostFilter; nil if it has nothing to say.
         var claimVerdict: String?
         /// A change to a ResourceClaim that may let the next attempt succeed.
         var release: ClaimRelease?
@@ -229,12 +229,11 @@ struct SchedulingCycle {
     }
 
     private func considerRelease(for diagnosis: inout Diagnosis) {
-        guard let filter = self.input.claimFilter else { return diagnosis.claimVerdict = "no new claims to deallocate" }
-        diagnosis.release = filter.release
+        diagnosis.release = self.input.claimFilter?.release
         switch diagnosis.release?.action {
         case .deallocate: diagnosis.claimVerdict = "deallocation of ResourceClaim completed"
         case .delete: diagnosis.claimVerdict = "deletion of ResourceClaim completed"
-        case .unreserve, nil: diagnosis.claimVerdict = "still not schedulable"
+        case .unreserve, nil: break
         }
     }
 }

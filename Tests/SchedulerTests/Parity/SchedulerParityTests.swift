@@ -9,7 +9,7 @@ import Wire
 
 @testable import Scheduler
 
-/// Holds filters, scores, messages and allocations against those that `record.py` got from kube-scheduler 1.36.2.
+/// Holds filters, scores, messages and allocations against those that `record.py` got from kube-scheduler 1.37.3.
 struct SchedulerParityTests {
     @Test func decisionsAreKubeSchedulers() throws {
         let recorded = Repository.path("Tests/SchedulerTests/Parity/answers.jsonl")

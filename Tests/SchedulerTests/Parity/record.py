@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Records what kube-scheduler 1.36 makes of random clusters, for `SchedulerParityTests`.
+"""Records what kube-scheduler 1.37 makes of random clusters, for `SchedulerParityTests`.
 
 Usage: record.py KUBE-SCHEDULER URL SEED CLUSTERS > answers.jsonl
 URL is that of `kubectl proxy` to an empty API server without controllers. Each cluster is a line with its objects, and
@@ -195,7 +195,7 @@ def option(**more):
 
 def device_pod(name, partitioned):
     """A pod with extended resources, or a pod and its claim. Partitions get no constraints and no admin access, with which
-    kube-scheduler counts them twice, and distinctAttribute needs single devices, since it remembers one for each request."""
+    kube-scheduler counts them twice. Only requests for single devices get distinctAttribute."""
     if random.random() < 0.2:
         def container(name):
             amounts = {pick("example.com/gpu", "example.com/gpu", "deviceclass.resource.kubernetes.io/near"): pick("1", "1", "2")}

@@ -12,7 +12,7 @@ final class NodeMemo {
         case selected(NodeSelection)
         case preferred([CoreV1.PreferredSchedulingTerm])
         case inZones([String: Set<String>])
-        case imageLocality([String], containers: Int)
+        case imageLocality([String])
         case volumeLimit(driver: String)
     }
 

@@ -162,6 +162,12 @@ struct DeviceAllocator {
                 $0.deviceConfiguration = config.deviceConfiguration
             }
         }
+        // An empty list means all requests. A request's name also covers the option that was chosen for it.
+        for (place, config) in all.enumerated() {
+            let listed = Set(config.requests)
+            let isForAll = chosen.allSatisfy { listed.contains($0.name) || listed.contains($0.name.cut(at: "/").head) }
+            if isForAll { all[place].requests = [] }
+        }
         return all
     }
 

@@ -4,6 +4,10 @@ internal import Wire
 
 /// The compiled CEL selectors of a DeviceClass or of a request.
 struct DeviceSelection {
+    private static let missingKeyHint =
+        ". consider using CEL optional chaining (.? followed by orValue()) "
+        + "or guarding the check with has() for optional fields"
+
     private let selectors:
         [(expression: String, program: Result<DeviceSelectorProgram, DeviceSelectorProgram.SelectorError>)]
     private let owner: String
@@ -24,8 +28,10 @@ struct DeviceSelection {
             case .success(true): continue
             case .success(false): return false
             case .failure(let error):
-                let stage = if case .failure = selector.program { "compile" } else { "runtime" }
-                throw .error("\(self.owner): selector #\(place): CEL \(stage) error: \(error.text)")
+                let origin = "\(self.owner): selector #\(place)"
+                if case .failure = selector.program { throw .error("\(origin): CEL compile error: \(error.text)") }
+                let hint = error.text.contains("no such key:") ? Self.missingKeyHint : ""
+                throw .error("\(origin) on device \(device.id): CEL runtime error: \(error.text)\(hint)")
             }
         }
         return true

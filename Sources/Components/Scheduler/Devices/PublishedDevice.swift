@@ -96,10 +96,10 @@ extension ResourceV1.DeviceCapacity {
             return policy.validValues.isEmpty ? wanted : policy.validValues.map(\.amount).first { $0 >= wanted }
         }
         var amount = max(wanted, least)
-        if wanted >= least, let step = range.step.map({ Int128($0.amount.value) }), step > 0 {
+        if wanted >= least, let unit = range.step?.amount, case let step = Int128(unit.value), step > 0 {
             let steps = (Int128(wanted.value) - Int128(least.value) + step - 1) / step
             guard let rounded = Int64(exactly: Int128(least.value) + steps * step) else { return nil }
-            amount = Quantity(rounded, format: .binarySI)
+            amount = Quantity(rounded, format: unit.format)
         }
         return amount <= range.max?.amount ?? amount ? amount : nil
     }

@@ -5,7 +5,7 @@ internal import Wire
 /// replicas do not all go to the first node that pulled theirs.
 enum ImageLocalityScore: Score {
     private static let bytesMin = 23.0 * 1024 * 1024
-    private static let bytesMaxPerContainer = 1000.0 * 1024 * 1024
+    private static let bytesMaxPerImage = 1000.0 * 1024 * 1024
 
     static func scores(of nodes: [NodeSlot], _ input: PluginInput) -> [Int]? {
         let spec = input.pod.pod.spec
@@ -15,8 +15,8 @@ enum ImageLocalityScore: Score {
         let images = names.compactMap { input.cluster.images[$0] }
         guard !images.isEmpty else { return nil }
         let nodeCount = Double(input.cluster.order.count)
-        let bytesMax = Self.bytesMaxPerContainer * Double(max(1, containers.count))
-        let scores = input.cluster.memo(.imageLocality(names, containers: containers.count)) { node in
+        let bytesMax = Self.bytesMaxPerImage * Double(names.count)
+        let scores = input.cluster.memo(.imageLocality(names)) { node in
             let bytes = images.filter { $0.nodes.contains(node.slot) }
                 .reduce(0) { $0 + (Double($1.sizeBytes) * Double($1.nodes.count) / nodeCount).rounded(.down) }
             let bounded = min(max(bytes, Self.bytesMin), bytesMax)
