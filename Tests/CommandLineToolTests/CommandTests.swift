@@ -165,6 +165,28 @@ struct CommandTests {
         #expect(cause?.fix == ["edit", "pod/a", "--subresource=resize"])
     }
 
+    @Test func flagsAreCheckedBeforeAnyRequest() async throws {
+        let messages = [
+            try await self.run(RunCommand.self, "a", "--image=a", "--restart=x"),
+            try await self.run(RunCommand.self, "a", "--image=a", "--image-pull-policy=x"),
+            try await self.run(RunCommand.self, "a", "--image=A::"),
+            try await self.run(GetCommand.self, "cm", "-L", "a", "-o", "custom-columns=A:.a"),
+            try await self.run(ExplainCommand.self, "cm", "--max-depth=1"),
+            try await self.run(ExplainCommand.self, "cm", "-R", "--max-depth=-1"),
+        ]
+        #expect(
+            messages == [
+                "error: invalid restart policy: x, valid values are: Always, OnFailure, Never",
+                "error: invalid image pull policy: x, valid values are: Always, IfNotPresent, Never",
+                "error: invalid image name \"A::\": invalid reference format",
+                "error: --label-columns option cannot be used with custom-columns=A:.a printer",
+                "error: --max-depth requires --recursive", "error: --max-depth must be non-negative",
+            ]
+        )
+        #expect(try await self.run(ExecCommand.self, "a", "sh", "--", "ls").contains("is not supported anymore"))
+        #expect(self.server.requests.isEmpty)
+    }
+
     @Test func saysWhereNothingIsFound() async throws {
         #expect(try await self.run(GetCommand.self, "widgets") == "")
         #expect(self.server.errors == "No resources found in default namespace.\n")

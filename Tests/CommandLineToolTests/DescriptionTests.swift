@@ -99,7 +99,7 @@ import Wire
         }
         #expect(
             ContainerDescription.probe(probe)
-                == "http-get http://:80/healthz delay=0s timeout=1s period=10s #success=1 #failure=3"
+                == "http-get http://:80/healthz delay=0s timeout=1s period=10s successThreshold=1 failureThreshold=3"
         )
     }
 }

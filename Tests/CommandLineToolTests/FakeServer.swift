@@ -22,7 +22,8 @@ final class FakeServer: APITransport, OutputStreams {
     private let state = Mutex(State())
     private let stub: @Sendable (APIRequest) -> JSONValue?
 
-    /// - Parameter stub: answers the requests that the objects do not, such as those about the past.
+    /// - Parameter stub: answers the requests that the objects do not, such as those about the past. A Status
+    ///   is sent with its code.
     init(stub: @escaping @Sendable (APIRequest) -> JSONValue? = { _ in nil }) { self.stub = stub }
 
     /// What has been asked, as "DELETE /api/v1/…", discovery left out.
@@ -51,7 +52,7 @@ final class FakeServer: APITransport, OutputStreams {
     }
 
     func send(_ request: APIRequest) async throws -> APIResponse {
-        if let value = self.stub(request) { return Self.answer(200, value, request) }
+        if let value = self.stub(request) { return Self.answer(Int(value["code"]?.integer ?? 200), value, request) }
         let path = String(request.path.prefix { $0 != "?" })
         if path == "/api" { return Self.answer(200, Self.discovery[0], request) }
         if path == "/apis" { return Self.answer(200, Self.discovery[1], request) }

@@ -283,6 +283,9 @@ struct KindDescriptionTests {
               replicas: 3
               selector: {matchLabels: {a: x}}
               template: \(Self.template)
+              serviceName: db
+              podManagementPolicy: Parallel
+              persistentVolumeClaimRetentionPolicy: {whenDeleted: Delete, whenScaled: Retain}
               updateStrategy: {type: RollingUpdate, rollingUpdate: {partition: 0}}
               volumeClaimTemplates:
               - metadata: {name: data, annotations: {x: z}}
@@ -292,16 +295,21 @@ struct KindDescriptionTests {
         )
         #expect(
             StatefulSetDescription(set: set, pods: self.pods("Pending")).text([]) == """
-                Name:               sts
-                Namespace:          default
-                CreationTimestamp:  Tue, 22 Dec 2026 12:19:52 +0000
-                Selector:           a=x
-                Labels:             <none>
-                Annotations:        <none>
-                Replicas:           3 desired | 1 total
-                Update Strategy:    RollingUpdate
-                  Partition:        0
-                Pods Status:        0 Running / 1 Waiting / 0 Succeeded / 0 Failed
+                Name:                   sts
+                Namespace:              default
+                CreationTimestamp:      Tue, 22 Dec 2026 12:19:52 +0000
+                Selector:               a=x
+                Labels:                 <none>
+                Annotations:            <none>
+                Service Name:           db
+                Pod Management Policy:  Parallel
+                Replicas:               3 desired | 1 total
+                Update Strategy:        RollingUpdate
+                  Partition:            0
+                Persistent Volume Claim Retention Policy:
+                  WhenDeleted:  Delete
+                  WhenScaled:   Retain
+                Pods Status:    0 Running / 1 Waiting / 0 Succeeded / 0 Failed
                 \(Self.templateText)
                 Volume Claims:
                   Name:          data

@@ -50,7 +50,7 @@ import Testing
     }
 
     @Test(arguments: [
-        (["widgets.v1", "x"], "the server doesn't have a resource type \"widgets\""),
+        (["widgets.v1", "x"], "the server doesn't have a resource type \"widgets\" in group \"v1\""),
         ([""], "the server doesn't have a resource type \"\""),
         (["cm,,widgets"], "the server doesn't have a resource type \"\""),
         (["."], "the server doesn't have a resource type \"\""),

@@ -40,6 +40,7 @@ package struct UserProgram: Sendable {
     package func replaceProcess(_ arguments: [String]) throws -> Never {
         // The threads of the cooperative pool block signals, and the program would inherit that.
         Signal.unblockAll()
+        for variable in self.environment { setenv(variable.key, variable.value, 1) }
         execv(self.path, ([self.path] + arguments).map { strdup($0) } + [nil])
         throw SyscallError(call: "exec", object: self.path, errno: errno)
     }

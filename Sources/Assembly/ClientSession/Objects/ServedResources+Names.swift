@@ -10,7 +10,9 @@ extension ServedResources {
     /// - Throws: `CommandError` in kubectl's words.
     package func resource(named name: String) throws -> ServedResource {
         guard let found = self.first(named: name) else {
-            throw CommandError("the server doesn't have a resource type \"\(name.cut(at: ".").head)\"")
+            let (type, group) = name.cut(at: ".")
+            let place = group?.nonEmpty.map { " in group \"\($0)\"" } ?? ""
+            throw CommandError("the server doesn't have a resource type \"\(type)\"\(place)")
         }
         return found
     }

@@ -97,7 +97,7 @@ extension Manifest {
     func live(in session: Session) async throws -> Manifest? {
         let doing =
             "error when retrieving current configuration of:\nResource: \"\(self.resource.resourceText)\", "
-            + "GroupVersionKind: \"\(self.resource.kindText)\"\nName: \"\(self.name)\", Namespace: "
+            + "GroupVersionKind: \"\(self.resource.kindText)\", Name: \"\(self.name)\", Namespace: "
             + "\"\(self.namespace ?? "")\"\nfrom server for: \"\(self.source)\""
         guard !self.name.isEmpty else {
             let prefix = self.metadata.generateName

@@ -17,7 +17,7 @@ struct ExecCommand: SessionCommand {
     @OptionGroup var streams: PodStreamOptions
 
     func run(_ session: Session) async throws {
-        if self.command.isEmpty, self.undashed != nil || (self.target != nil && !self.files.isEmpty) {
+        if self.undashed != nil || (self.command.isEmpty && self.target != nil && !self.files.isEmpty) {
             throw CommandError.usage(
                 "exec [POD] [COMMAND] is not supported anymore. Use exec [POD] -- [COMMAND] instead",
                 of: "exec"

@@ -25,7 +25,7 @@ struct ProxyCommand: SessionCommand {
         "/static/"
     @Option(name: .long, help: "Regular expressions of paths to accept.") var acceptPaths = "^.*"
     @Option(name: .long, help: "Regular expressions of paths to reject, even if accepted.")
-    var rejectPaths = "^/api/.*/pods/.*/exec,^/api/.*/pods/.*/attach"
+    var rejectPaths = "^/api/.*/pods/.*/exec,^/api/.*/pods/.*/attach,^/api/.*/nodes/.*/proxy/run"
     @Option(name: .long, help: "Regular expressions of hosts to accept.")
     var acceptHosts = "^localhost$,^127\\.0\\.0\\.1$,^\\[::1\\]$"
     @Option(name: .long, help: "Regular expressions of methods to reject.") var rejectMethods = "^$"
@@ -43,6 +43,13 @@ struct ProxyCommand: SessionCommand {
             session.terminal.writeError(
                 LogLine.warning(
                     "Request filter disabled, your proxy is vulnerable to XSRF attacks, please be cautious"
+                )
+            )
+        }
+        if !self.disableFilter, self.rejectPaths.isEmpty || self.rejectMethods.isEmpty {
+            session.terminal.writeError(
+                LogLine.warning(
+                    "Request filter has been relaxed, your proxy may be vulnerable to attacks, please be cautious"
                 )
             )
         }

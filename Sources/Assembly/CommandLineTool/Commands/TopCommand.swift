@@ -3,6 +3,7 @@ internal import ClientSession
 internal import Core
 internal import KubernetesAPI
 internal import KubernetesClient
+internal import Wire
 
 /// `mctl top node|pod`.
 struct TopCommand: AsyncParsableCommand {
@@ -67,14 +68,38 @@ struct TopOptions: ParsableArguments {
     }
 }
 
-extension Session {
-    /// Runs a metrics request, and reports a missing metrics API as kubectl does.
-    func metrics<T>(_ ask: () async throws -> T) async throws -> T {
-        do {
-            return try await ask()
-        } catch let error as StatusError where error.isNotFound && error.status.details?.kind.isEmpty ?? true {
-            // The API group itself is missing, not an object.
+extension TopOptions {
+    /// Reads the objects of a kind that the name or the label selector stands for.
+    func fetch<T: BuiltInObject>(_ type: T.Type, namespace: String? = nil, _ session: Session) async throws -> [T] {
+        if let name = self.names.first { return [try await session.client.get(type, namespace: namespace, name: name)] }
+        return try await session.client.list(type, namespace: namespace, ListOptions(labelSelector: self.selector))
+            .items
+    }
+
+    /// Reads metrics as `fetch` does. A server that lacks their version is asked for the older one, which has the same
+    /// fields.
+    /// - Throws: `CommandError` in kubectl's words if it has neither.
+    func metrics<T: BuiltInObject>(
+        _ type: T.Type,
+        or older: (some BuiltInObject).Type,
+        namespace: String? = nil,
+        _ session: Session
+    ) async throws -> [T] {
+        if let found = try await self.fetchIfServed(type, namespace: namespace, session) { return found }
+        guard let found = try await self.fetchIfServed(older, namespace: namespace, session) else {
             throw CommandError("Metrics API not available")
+        }
+        return found.map { T(viewing: $0.underlying.jsonValue) }
+    }
+
+    private func fetchIfServed<T: BuiltInObject>(_ type: T.Type, namespace: String?, _ session: Session) async throws
+        -> [T]?
+    {
+        do {
+            return try await self.fetch(type, namespace: namespace, session)
+        } catch let error as StatusError where error.isNotFound && error.status.details?.kind.isEmpty ?? true {
+            // The version itself is missing, not an object.
+            return nil
         }
     }
 }

@@ -22,11 +22,13 @@ struct TopNodeCommand: SessionCommand {
     }
 
     private func table(_ session: Session) async throws -> UsageTable {
-        let metrics = try await session.metrics {
-            try await self.fetch(MetricsV1beta1.NodeMetrics.self, session.client)
-        }
+        let metrics = try await self.options.metrics(
+            MetricsV1.NodeMetrics.self,
+            or: MetricsV1beta1.NodeMetrics.self,
+            session
+        )
         guard !metrics.isEmpty else { throw CommandError("metrics not available yet") }
-        let nodes = try await self.fetch(CoreV1.Node.self, session.client)
+        let nodes = try await self.options.fetch(CoreV1.Node.self, session)
         var table = UsageTable()
         if !self.options.noHeaders { table.add(["NAME", "CPU(cores)", "CPU(%)", "MEMORY(bytes)", "MEMORY(%)"]) }
         let usages = metrics.map { (name: $0.metadata.name, amounts: UsageAmounts($0.usage)) }
@@ -41,11 +43,5 @@ struct TopNodeCommand: SessionCommand {
             table.add([node.metadata.name] + Array(repeating: "<unknown>", count: 4))
         }
         return table
-    }
-
-    /// Reads the objects of a kind that are asked for.
-    private func fetch<T: BuiltInObject>(_ type: T.Type, _ client: KubernetesClient) async throws -> [T] {
-        if let name = self.options.names.first { return [try await client.get(type, name: name)] }
-        return try await client.list(type, ListOptions(labelSelector: self.options.selector)).items
     }
 }

@@ -16,7 +16,7 @@ struct TopPodCommand: SessionCommand {
 
     @OptionGroup(title: "Connection") var global: GlobalOptions
     @OptionGroup var options: TopOptions
-    @Option(name: .long, help: "A field selector, such as metadata.name=web.") var fieldSelector = ""
+    @Option(name: .long, help: "A field selector, such as spec.nodeName=node-1.") var fieldSelector = ""
     @Flag(name: [.customShort("A"), .long], help: "List across all namespaces.") var allNamespaces = false
     @Flag(name: .long, help: "Give each container a row of its own.") var containers = false
     @Flag(name: .long, help: "End the table with a row of totals.") var sum = false
@@ -28,22 +28,29 @@ struct TopPodCommand: SessionCommand {
     func run(_ session: Session) async throws {
         try self.options.check("pod", fieldSelector: self.fieldSelector)
         try await self.options.show(in: session) {
-            let pods = try await session.metrics { try await self.metrics(session) }
+            let pods = try await self.metrics(session)
             guard pods.isEmpty, !self.options.watch else { return self.table(pods).text }
             try await self.sayNothingFound(session)
             return ""
         }
     }
 
-    private func metrics(_ session: Session) async throws -> [MetricsV1beta1.PodMetrics] {
+    private func metrics(_ session: Session) async throws -> [MetricsV1.PodMetrics] {
         let namespace = self.allNamespaces ? nil : session.namespace
-        if let name = self.options.names.first {
-            return [try await session.client.get(namespace: namespace, name: name)]
-        }
-        return try await session.client.list(MetricsV1beta1.PodMetrics.self, namespace: namespace, self.selection).items
+        let metrics = try await self.options.metrics(
+            MetricsV1.PodMetrics.self,
+            or: MetricsV1beta1.PodMetrics.self,
+            namespace: namespace,
+            session
+        )
+        guard !metrics.isEmpty, !self.fieldSelector.isEmpty else { return metrics }
+        // The selector is about the fields of pods, such as their node, which their metrics do not have.
+        let pods = try await session.client.list(CoreV1.Pod.self, namespace: namespace, self.selection).items
+        let selected = Set(pods.map(\.key))
+        return metrics.filter { selected.contains(ObjectKey($0.metadata)) }
     }
 
-    private func table(_ pods: [MetricsV1beta1.PodMetrics]) -> UsageTable {
+    private func table(_ pods: [MetricsV1.PodMetrics]) -> UsageTable {
         let place = self.place("NAMESPACE", "POD")
         var table = UsageTable()
         if !self.options.noHeaders { table.add(place + ["NAME", "CPU(cores)", "MEMORY(bytes)"]) }
@@ -73,7 +80,7 @@ struct TopPodCommand: SessionCommand {
         (self.allNamespaces ? [namespace] : []) + (self.containers ? [pod] : [])
     }
 
-    private func rows(of pod: MetricsV1beta1.PodMetrics) -> [(name: String, amounts: UsageAmounts)] {
+    private func rows(of pod: MetricsV1.PodMetrics) -> [(name: String, amounts: UsageAmounts)] {
         let rows = pod.containers.map { (name: $0.name, amounts: UsageAmounts($0.usage)) }.sorted { $0.name < $1.name }
         return UsageOrder.sorted(rows, by: self.options.order, \.amounts)
     }

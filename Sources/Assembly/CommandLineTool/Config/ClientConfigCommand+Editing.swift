@@ -56,13 +56,12 @@ extension ClientConfigCommand {
 
         @OptionGroup(title: "Connection") var global: GlobalOptions
         @Argument(help: "The cluster.") var name: String
-        @Option(help: "URL of a proxy through which the server is reached.") var proxyUrl: String?
         @Flag(help: "Store the CA certificate instead of its path.") var embedCerts = false
 
         func run(_ chain: inout KubeconfigChain) throws -> String {
             var entry = chain.entry(.cluster, self.name, isResolved: self.embedCerts) ?? ["server": ""]
             self.global.override(cluster: &entry)
-            if let url = self.proxyUrl { entry[at: "proxy-url"] = url.nonEmpty.map(JSONValue.string) }
+            if self.global.proxyUrl == "" { entry[at: "proxy-url"] = nil }
             if self.embedCerts { try KubeconfigChain.embed(in: &entry) }
             try chain.write(.cluster, self.name, entry: entry)
             return "Cluster \"\(self.name)\" set.\n"

@@ -14,6 +14,7 @@ struct GlobalOptions: ParsableArguments {
     @Option(help: "A user of the kubeconfig to use instead of the context's; for role bindings, a subject.") var user:
         [String] = []
     @Option(name: .shortAndLong, help: "URL of the API server.") var server: String?
+    @Option(help: "URL of an HTTP proxy through which the server is reached.") var proxyUrl: String?
     @Option(help: "Bearer token.") var token: String?
     @Option(help: "File with the CA certificates to trust (PEM).") var certificateAuthority: String?
     @Option(help: "File with the client certificate (PEM).") var clientCertificate: String?
@@ -31,19 +32,23 @@ struct GlobalOptions: ParsableArguments {
 }
 
 extension GlobalOptions {
-    /// The start of a suggested command, which must reach the same cluster. Standard input cannot be read again.
+    /// The start of a suggested command, which must reach the same cluster. Standard input cannot be read again,
+    /// and the password of a proxy must not be printed.
     var program: [String] {
         let flags = [
             ("kubeconfig", self.kubeconfig == "/dev/stdin" ? nil : self.kubeconfig), ("context", self.context),
             ("cluster", self.cluster), ("user", self.user.last), ("server", self.server),
+            ("proxy-url", self.proxyUrl?.contains("@") == true ? nil : self.proxyUrl),
         ]
         return [ClientProgram.name] + flags.compactMap { name, value in value.map { "--\(name)=\($0)" } }
     }
 
     /// Sets what these flags say about a cluster in its kubeconfig entry, and removes what would contradict it.
     func override(cluster: inout JSONValue) {
-        if let server = self.server { cluster[at: "server"] = .string(server) }
-        if let name = self.tlsServerName { cluster[at: "tls-server-name"] = .string(name) }
+        let texts = [
+            ("server", self.server), ("proxy-url", self.proxyUrl?.nonEmpty), ("tls-server-name", self.tlsServerName),
+        ]
+        for case (let key, let text?) in texts { cluster[at: key] = .string(text) }
         if self.certificateAuthority != nil || self.insecureSkipTlsVerify != nil {
             cluster[at: "insecure-skip-tls-verify"] = nil
         }

@@ -47,9 +47,7 @@ struct RunCommand: ChangingCommand {
             for object in try self.objects(session) {
                 made.append(try await writer.create(generated: object, savesConfig: self.new.saveConfig))
             }
-            for object in made.dropFirst(self.attaches ? 1 : 0).reversed() {
-                try writer.report(object, "created", isTyped: true)
-            }
+            for object in made where !self.attaches { try writer.report(object, "created", isTyped: true) }
             if self.attaches { try await self.accompany(made[0], timeout: timeout, session) }
         }
         for object in made where self.rm {
@@ -62,13 +60,21 @@ struct RunCommand: ChangingCommand {
     private func check() throws {
         _ = try self.deletion.json()
         let rules = [
+            Self.rule("restart policy", self.restart, among: ["Always", "OnFailure", "Never"]),
+            Self.rule("image pull policy", self.imagePullPolicy.nonEmpty, among: ["Always", "IfNotPresent", "Never"]),
+            (!DebugOptions.isImage(self.image), "invalid image name \"\(self.image)\": invalid reference format"),
             (self.tty && !self.stdin, "-i/--stdin is required for containers with -t/--tty=true"),
             (self.expose && self.port == nil, "--port must be set when exposing a service"),
             (self.rm && !self.attaches, "--rm should only be used for attached containers"),
             (self.attaches && self.changes.dryRun != .off, "a dry run has no container to attach to"),
-            (!["Always", "OnFailure", "Never"].contains(self.restart), "invalid restart policy: \(self.restart)"),
         ]
-        if let broken = rules.first(where: \.0) { throw CommandError.usage(broken.1, of: "run") }
+        if let broken = rules.first(where: \.0) { throw CommandError(broken.1) }
+    }
+
+    /// Returns true if a value is given that is not a valid one, and the message for that case.
+    private static func rule(_ subject: String, _ value: String?, among valid: [String]) -> (Bool, String) {
+        guard let value, !valid.contains(value) else { return (false, "") }
+        return (true, "invalid \(subject): \(value), valid values are: \(valid.joined(separator: ", "))")
     }
 
     /// The pod, and its Service if it is to have one.

@@ -123,7 +123,7 @@ struct DebugOptions: ParsableArguments {
         }
     }
 
-    private static func isImage(_ text: String) -> Bool {
+    static func isImage(_ text: String) -> Bool {
         let label = "[a-zA-Z0-9](?:[a-zA-Z0-9-]*[a-zA-Z0-9])?"
         let domain = "(?:\(label)(?:\\.\(label))*|\\[[a-fA-F0-9:]+\\])(?::[0-9]+)?"
         let part = "[a-z0-9]+(?:(?:\\.|_|__|-+)[a-z0-9]+)*"

@@ -82,11 +82,11 @@ struct ContainerDescription {
         }
     }
 
-    /// "http-get http://:80/ delay=0s timeout=1s period=10s #success=1 #failure=3".
+    /// "http-get http://:80/ delay=0s timeout=1s period=10s successThreshold=1 failureThreshold=3".
     static func probe(_ probe: CoreV1.Probe) -> String {
         let timing =
             "delay=\(probe.initialDelaySeconds)s timeout=\(probe.timeoutSeconds)s period=\(probe.periodSeconds)s "
-            + "#success=\(probe.successThreshold) #failure=\(probe.failureThreshold)"
+            + "successThreshold=\(probe.successThreshold) failureThreshold=\(probe.failureThreshold)"
         let handler = probe.handler
         if let exec = handler.exec { return "exec [\(exec.command.joined(separator: " "))] \(timing)" }
         if let get = handler.httpGet {

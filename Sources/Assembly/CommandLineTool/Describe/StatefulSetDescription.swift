@@ -16,11 +16,18 @@ struct StatefulSetDescription {
         out.line(0, "Selector:", spec.selector?.selectorText ?? "")
         out.pairs("Labels:", metadata.labels)
         out.annotations(metadata.annotations)
+        if !spec.serviceName.isEmpty { out.line(0, "Service Name:", spec.serviceName) }
+        if let policy = spec.podManagementPolicy.rawValue.nonEmpty { out.line(0, "Pod Management Policy:", policy) }
         out.line(0, "Replicas:", "\(spec.replicas ?? 1) desired | \(self.set.status.replicas) total")
         out.line(0, "Update Strategy:", spec.updateStrategy.type.rawValue)
         if let rolling = spec.updateStrategy.rollingUpdate, let partition = rolling.partition {
             out.line(1, "Partition:", String(partition))
             if let most = rolling.maxUnavailable { out.line(1, "MaxUnavailable:", Describing.text(most)) }
+        }
+        if let retention = spec.persistentVolumeClaimRetentionPolicy {
+            out.line(0, "Persistent Volume Claim Retention Policy:")
+            out.line(1, "WhenDeleted:", retention.whenDeleted.rawValue)
+            out.line(1, "WhenScaled:", retention.whenScaled.rawValue)
         }
         out.line(0, "Pods Status:", "\(self.pods)")
         out.template(spec.template)

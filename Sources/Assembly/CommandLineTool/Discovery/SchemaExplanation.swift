@@ -9,6 +9,8 @@ struct SchemaExplanation {
     /// The schemas of an OpenAPI v3 document, by name.
     let schemas: JSONValue
     let isRecursive: Bool
+    /// The number of levels of fields that a recursive explanation lists.
+    let levels: Int
 
     func text(of resource: ServedResource, fields: [String]) throws -> String {
         let kind: JSONValue = [
@@ -34,7 +36,7 @@ struct SchemaExplanation {
         }
         let description = self.layers(schema).compactMap { $0.text("description").nonEmpty }.map { $0 + "\n" }.joined()
         text += "DESCRIPTION:\n" + Self.paragraph(description.nonEmpty ?? "<empty>")
-        let list = self.fields(of: schema, indent: "  ", enclosing: [])
+        let list = self.fields(of: schema, level: 1, enclosing: [])
         return text + (list.isEmpty ? "" : "FIELDS:\n" + list)
     }
 
@@ -67,10 +69,11 @@ struct SchemaExplanation {
     }
 
     /// - Parameter enclosing: the names of the schemas that are being listed, at which a recursive type ends.
-    private func fields(of schema: JSONValue, indent: String, enclosing: [String]) -> String {
+    private func fields(of schema: JSONValue, level: Int, enclosing: [String]) -> String {
         let layers = self.layers(schema)
         let names = layers.compactMap(Self.reference)
-        guard !names.contains(where: enclosing.contains) else { return "" }
+        guard level <= self.levels, !names.contains(where: enclosing.contains) else { return "" }
+        let indent = String(repeating: "  ", count: level)
         return layers.flatMap { layer in
             layer.members("properties").map { field in
                 var text = "\(indent)\(field.key)\t<\(self.type(of: field.value))>"
@@ -82,7 +85,7 @@ struct SchemaExplanation {
                         + "\(values.count > 4 ? ", ...." : "")\n"
                 }
                 guard !self.isRecursive else {
-                    return text + self.fields(of: field.value, indent: indent + "  ", enclosing: enclosing + names)
+                    return text + self.fields(of: field.value, level: level + 1, enclosing: enclosing + names)
                 }
                 return text + Self.paragraph(field.value.text("description").nonEmpty ?? "<no description>") + "\n"
             }

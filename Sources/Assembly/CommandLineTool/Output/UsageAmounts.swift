@@ -14,7 +14,7 @@ struct UsageAmounts: Hashable, Sendable {
     }
 
     /// The total usage of a pod's containers.
-    init(sumOf containers: [MetricsV1beta1.ContainerMetrics]) {
+    init(sumOf containers: [MetricsV1.ContainerMetrics]) {
         self = containers.reduce(UsageAmounts()) { $0 + UsageAmounts($1.usage) }
     }
 

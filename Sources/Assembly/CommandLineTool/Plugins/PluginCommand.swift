@@ -1,5 +1,6 @@
 internal import ArgumentParser
 internal import ClientSession
+internal import Core
 internal import Linux
 
 /// `mctl plugin list`. A program `kubectl-foo-bar` on the `PATH` is the command `foo bar`.
@@ -11,14 +12,23 @@ struct PluginCommand: AsyncParsableCommand {
     )
     private static let prefixes = MctlCommand.names.map { $0 + "-" }
 
+    /// The path by which a plugin can run this client. The program `martlet` is the client only behind a link with one
+    /// of its names.
+    private static var clientPath: String? {
+        let own = UserProgram.own.path
+        return ([own, Files.parent(own) + "/mctl"] + CommandLine.arguments.prefix(1))
+            .filter { MctlCommand.names.contains($0.parts("/").last ?? "") }
+            .compactMap(UserProgram.init).first.map { Files.absolute($0.path) }
+    }
+
     /// Becomes the plugin with the longest name that the arguments begin with. Returns if there is none.
     static func replaceProcess(with arguments: [String]) throws {
         let words = arguments.prefix { !$0.hasPrefix("-") && !$0.contains("/") }.map { $0.replacing("-", with: "_") }
         for count in words.indices.reversed().map({ $0 + 1 }) {
             for prefix in Self.prefixes {
-                try UserProgram(prefix + words[..<count].joined(separator: "-"))?.replaceProcess(
-                    Array(arguments[count...])
-                )
+                guard var plugin = UserProgram(prefix + words[..<count].joined(separator: "-")) else { continue }
+                plugin.environment["KUBECTL_PATH"] = Self.clientPath
+                try plugin.replaceProcess(Array(arguments[count...]))
             }
         }
     }

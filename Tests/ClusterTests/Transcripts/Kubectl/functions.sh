@@ -26,7 +26,9 @@ END
 description() (
     set -o pipefail
     # kubectl 1.34 still has the line about kube-proxy, and does not name the container of an event yet.
+    # It also has other words for the thresholds of a probe.
     $1 describe $2 | sed -E '/Kube-Proxy Version/d; s/spec.containers\{c\}: //
+        s/#(success|failure)=/\1Threshold=/g
         s/^(  (Normal|Warning) +[A-Za-z]+ +)[0-9ms]+( \(x[0-9]+ over [0-9ms]+\))? +/\1AGE /
         s/ [0-9ms]+$/ AGE/'
 )
