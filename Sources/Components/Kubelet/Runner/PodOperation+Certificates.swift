@@ -11,20 +11,45 @@ extension PodOperation {
     private static let signerTimeout = Duration.seconds(5)
     /// The most certificates of one pod. The kubelet makes their keys outside the pod's cgroup.
     private static let certificatesMax = 32
+    /// The longest time between two reports of a certificate that a mounted volume cannot get.
+    private static let reportInterval = Duration.seconds(120)
+
+    /// Returns the keys and certificates of a volume by their paths, and the times at which it must be refreshed.
+    ///
+    /// A mounted volume that cannot get a certificate keeps the one that it has, so that its other files stay fresh.
+    func certificateFiles(of volume: CoreV1.Volume) async throws -> (files: TextMap<String>, refreshes: [Instant]) {
+        let clock = self.context.clock
+        let certificates = try await self.certificates(of: volume)
+        var files: TextMap<String> = [:]
+        var refreshes = certificates.compactMap { $0.dueAt(now: clock.steady(), wall: clock.now()) }
+        for certificate in certificates {
+            do {
+                for (path, text) in try certificate.files() { files[path] = text }
+            } catch {
+                guard let kept = await self.read(certificate.projection.paths, in: volume) else { throw error }
+                for (path, text) in kept { files[path] = text }
+                let failure = OperationError(mounting: volume.name, error)
+                self.tools.cluster.record(.warning("FailedMount", failure.description), about: self.pod)
+                refreshes.append(clock.steady() + Self.reportInterval)
+            }
+        }
+        return (files, refreshes)
+    }
+
+    /// Reads files of a volume; nil if it is not mounted yet, or lacks one of them.
+    private func read(_ paths: [String], in volume: CoreV1.Volume) async -> [(path: String, text: String)]? {
+        guard let mounted = self.shared.volumes.withLock({ $0[volume.name] }) else { return nil }
+        return try? await FileThreads.run {
+            try paths.map { ($0, try AtomicDirectory.text(at: $0, in: mounted.path)) }
+        }
+    }
 
     /// Takes the steps that are due for a volume's certificates, and returns their states.
-    func certificates(of volume: CoreV1.Volume) async throws -> [PodCertificate] {
-        let projections = Self.certificateSources(of: volume)
-        guard !projections.isEmpty else { return [] }
-        let count = self.pod.spec.volumes.flatMap(Self.certificateSources).count
-        guard count <= Self.certificatesMax else {
-            throw OperationError("the pod has \(count) podCertificate sources, and may have \(Self.certificatesMax)")
-        }
+    private func certificates(of volume: CoreV1.Volume) async throws -> [PodCertificate] {
+        guard !Self.certificateSources(of: volume).isEmpty else { return [] }
         let clock = self.context.clock
         // A volume has one mount at a time, so nobody else changes these meanwhile.
-        var certificates =
-            self.shared.certificates.withLock { $0[volume.name] }
-            ?? projections.map { PodCertificate($0, now: clock.steady()) }
+        var certificates = try self.shared.certificates.withLock { $0[volume.name] } ?? self.newCertificates(of: volume)
         var deadline: Instant?
         while true {
             for index in certificates.indices where self.isWanted() { await self.advance(&certificates[index]) }
@@ -36,6 +61,14 @@ extension PodOperation {
             guard let next, next < end, self.isWanted() else { return certificates }
             try await clock.sleep(for: next - now)
         }
+    }
+
+    private func newCertificates(of volume: CoreV1.Volume) throws -> [PodCertificate] {
+        let count = self.pod.spec.volumes.flatMap(Self.certificateSources).count
+        guard count <= Self.certificatesMax else {
+            throw OperationError("the pod has \(count) podCertificate sources, and may have \(Self.certificatesMax)")
+        }
+        return Self.certificateSources(of: volume).map { PodCertificate($0, now: self.context.clock.steady()) }
     }
 
     private static func certificateSources(of volume: CoreV1.Volume) -> [CoreV1.PodCertificateProjection] {

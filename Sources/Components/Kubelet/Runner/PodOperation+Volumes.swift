@@ -108,20 +108,18 @@ extension PodOperation {
     /// Writes a configMap, secret, downwardAPI or projected volume.
     /// - Returns: the time at which it must be refreshed, if any.
     private func mountObjects(_ volume: CoreV1.Volume) async throws -> Instant? {
-        let certificates = try await self.certificates(of: volume)
+        let certificates = try await self.certificateFiles(of: volume)
         let references = try await self.references(ReferencedObjects.volumes([volume]), withServices: false)
         var builder = PayloadBuilder(fields: self.fields, references: references)
         let sources = volume.volumeSource.projected?.sources ?? []
         for projection in sources.compactMap(\.serviceAccountToken) {
             builder.tokens[projection] = try await self.shared.tokens.token(for: self.pod, projection, self.tools)
         }
-        for certificate in certificates { builder.credentials[certificate.projection] = try certificate.credential() }
-        let clock = self.context.clock
-        var refreshes = builder.tokens.values.map(\.refreshAt)
-        refreshes += certificates.compactMap { $0.dueAt(now: clock.steady(), wall: clock.now()) }
+        builder.certificateFiles = certificates.files
+        var refreshes = builder.tokens.values.map(\.refreshAt) + certificates.refreshes
         if sources.contains(where: { $0.clusterTrustBundle != nil }) {
             builder.trustBundles = try await self.tools.cluster.trustBundles()
-            refreshes.append(clock.steady() + Self.republishInterval)
+            refreshes.append(self.context.clock.steady() + Self.republishInterval)
         }
         let mounter = self.mounter
         let payloads = builder

@@ -29,6 +29,11 @@ struct AtomicDirectory {
         if let current { try self.volume.remove(current) }
     }
 
+    /// Reads a file that was written to the volume at a host path. Blocking.
+    static func text(at path: String, in volume: String) throws(SyscallError) -> String {
+        String(decoding: try Files.read("\(volume)/..data/\(path)"), as: UTF8.self)
+    }
+
     /// The mode of the volume's directories. The set-group-ID bit hands an `fsGroup` down to subdirectories.
     static func directoryMode(group: UInt32?) -> UInt32 { group == nil ? 0o755 : 0o2755 }
 

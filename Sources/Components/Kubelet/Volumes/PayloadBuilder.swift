@@ -21,8 +21,8 @@ struct PayloadBuilder {
     /// The tokens, by their projections. Several volumes may have different tokens under the same path.
     var tokens: [CoreV1.ServiceAccountTokenProjection: Token] = [:]
     var trustBundles: [CertificatesV1.ClusterTrustBundle] = []
-    /// The keys and certificates, by their projections.
-    var credentials: [CoreV1.PodCertificateProjection: PodCertificate.Credential] = [:]
+    /// The keys and certificates of one volume, by their paths.
+    var certificateFiles: TextMap<String> = [:]
 
     /// Throws if `sizeBytes` exceeds the limit for one pod's volumes.
     static func check(sizeBytes: Int) throws(OperationError) {
@@ -80,12 +80,8 @@ struct PayloadBuilder {
         if let bundle = projection.clusterTrustBundle {
             try self.addCredential(bundle.anchors(among: self.trustBundles), at: bundle.path, mode, to: &payload)
         }
-        if let projection = projection.podCertificate, let credential = self.credentials[projection] {
-            let files = [
-                (projection.credentialBundlePath, credential.key + credential.chain),
-                (projection.keyPath, credential.key), (projection.certificateChainPath, credential.chain),
-            ]
-            for (path, text) in files where !path.isEmpty { try self.addCredential(text, at: path, mode, to: &payload) }
+        for path in projection.podCertificate?.paths ?? [] {
+            if let text = self.certificateFiles[path] { try self.addCredential(text, at: path, mode, to: &payload) }
         }
     }
 

@@ -67,7 +67,7 @@ struct PodCertificate: Sendable {
         return self.pendingName.map(Step.read) ?? .request
     }
 
-    /// Returns the content of the files. A certificate stays in use until the next one comes, even if it has expired.
+    /// Returns the key and its certificate, which stays in use until the next one comes, even if it has expired.
     /// - Throws: an error that says why there is none.
     func credential() throws(OperationError) -> Credential {
         if let rejection = self.rejection { throw rejection.error }
@@ -75,6 +75,17 @@ struct PodCertificate: Sendable {
         let signer = GoSyntax.quoted(self.projection.signerName)
         let silence = "the signer \(signer) has not answered its PodCertificateRequest; check that this signer runs"
         throw OperationError("credential bundle is not issued yet: \(self.failure ?? silence)")
+    }
+
+    /// Returns the files that hold the `credential()`.
+    func files() throws(OperationError) -> [(path: String, text: String)] {
+        let credential = try self.credential()
+        let files = [
+            (path: self.projection.credentialBundlePath, text: credential.key + credential.chain),
+            (path: self.projection.keyPath, text: credential.key),
+            (path: self.projection.certificateChainPath, text: credential.chain),
+        ]
+        return files.filter { !$0.path.isEmpty }
     }
 
     /// The label `state` of the metric `kubelet_podcertificate_states`.
@@ -150,4 +161,9 @@ struct PodCertificate: Sendable {
         let verb = answer == .denied ? "was denied" : "failed"
         return .warning(answer.rawValue, "PodCertificateRequest \(name) \(verb), \(reason), \(message)")
     }
+}
+
+extension CoreV1.PodCertificateProjection {
+    /// The paths of the files within their volume.
+    var paths: [String] { [self.credentialBundlePath, self.keyPath, self.certificateChainPath].filter { !$0.isEmpty } }
 }
