@@ -37,7 +37,7 @@ extension Manifest {
         }
         let isServingBundle =
             self.resource.objectPrefix == "clustertrustbundle.certificates.k8s.io"
-            && self.json["spec"]?["signerName"] == "kubernetes.io/kube-apiserver-serving"
+            && self.json["spec"]?["signerName"]?.string == CertificatesV1.ClusterTrustBundle.servingSigner
         return isServingBundle || self.title == "configmap/kube-root-ca.crt"
     }
 

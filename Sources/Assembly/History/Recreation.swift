@@ -101,9 +101,7 @@ struct Recreation {
     /// Only its status tells an autoscaler that a zero is its own, and a new one has no status.
     private mutating func prepareAutoscaler(_ deleted: Manifest) {
         let autoscaler = AutoscalingV2.HorizontalPodAutoscaler(viewing: deleted.json)
-        guard autoscaler.status.conditions.contains(where: { $0.type == .scaledToZero && $0.status == .true }) else {
-            return
-        }
+        guard autoscaler.status.isScaledToZero else { return }
         let target = autoscaler.spec.scaleTargetRef
         let title = TerminalText.clean("\(target.kind.lowercased())/\(target.name)")
         self.warnings.append("\(deleted.title) had scaled \(title) to zero, and resumes only when you scale that to 1")

@@ -92,6 +92,8 @@ struct AdmissionManifestTests {
                     return try await server.send("GET", "/metrics").text.contains(failures)
                 }
                 #expect(try await Self.create("two", server).status == 422)
+                let hash = HashName.sha256(Self.policy(denying: "two") + "\0")
+                #expect(try await server.send("GET", "/metrics").text.contains(#"hash="sha256:\#(hash)""#))
             }
         }
     }

@@ -38,7 +38,7 @@ struct ReloadedFiles: Sendable {
         Self.write(self.encryption, name: "encryption", initial: 0, to: &writer)
         let directories = self.manifests.directories.map { plugin, file in
             let label = MetricsWriter.label("plugin", plugin.rawValue)
-            return Series(labels: [label], hash: ManifestFiles(file.text).hash, tally: file.tally)
+            return Series(labels: [label], hash: self.manifests.hashes.value[plugin] ?? "", tally: file.tally)
         }
         Self.write(directories, name: "manifest_admission", initial: 1, to: &writer)
     }

@@ -60,9 +60,8 @@ struct AutoscalerPass: Sendable {
     /// True if a target without replicas may get some. One that somebody else has scaled to zero stays there.
     private var mayScaleFromZero: Bool {
         let spec = self.autoscaler.spec
-        let isOwnZero = self.status.conditions.contains { $0.type == .scaledToZero && $0.status == .true }
         let isMeasurable = spec.metrics.contains { $0.object != nil || $0.external != nil }
-        return self.scalesToZero && isOwnZero && (spec.minReplicas != 0 || isMeasurable)
+        return self.scalesToZero && self.status.isScaledToZero && (spec.minReplicas != 0 || isMeasurable)
     }
 
     /// Returns the finished pass if the target must stay at zero or is outside the replica range, so that no metric

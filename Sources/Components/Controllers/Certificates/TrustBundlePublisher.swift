@@ -10,7 +10,6 @@ package struct TrustBundlePublisher: Controller {
     private typealias Bundle = CertificatesV1.ClusterTrustBundle
 
     package static let name = "kube-apiserver-serving-clustertrustbundle-publisher"
-    private static let signer = "kubernetes.io/kube-apiserver-serving"
 
     private let wanted: Bundle
 
@@ -18,14 +17,14 @@ package struct TrustBundlePublisher: Controller {
     package init(rootCAPEM: String) {
         self.wanted = Bundle {
             // A new CA gets a new name, so that a watcher never sees one bundle flip between two CAs.
-            $0.metadata.name = Bundle.namePrefix(ofSigner: Self.signer) + HashName.sha256(rootCAPEM).prefix(24)
-            $0.spec.signerName = Self.signer
+            $0.metadata.name = Bundle.namePrefix(ofSigner: Bundle.servingSigner) + HashName.sha256(rootCAPEM).prefix(24)
+            $0.spec.signerName = Bundle.servingSigner
             $0.spec.trustBundle = rootCAPEM
         }
     }
 
     package var watches: [Watch<ObjectKey>] {
-        let keys = [ObjectKey(name: Self.signer)]
+        let keys = [ObjectKey(name: Bundle.servingSigner)]
         // The watch of namespaces triggers the first reconciliation in a cluster that has no bundle yet.
         return [
             Watch(Bundle.resource) { _, _ in keys },
@@ -34,7 +33,7 @@ package struct TrustBundlePublisher: Controller {
     }
 
     package func reconcile(_ key: ObjectKey, _ world: borrowing World, now: Instant) -> Reconciliation {
-        let bundles = world.list(Bundle.self).filter { $0.spec.signerName == Self.signer }
+        let bundles = world.list(Bundle.self).filter { $0.spec.signerName == Bundle.servingSigner }
         guard var present = bundles.first(where: { $0.metadata.name == self.wanted.metadata.name }) else {
             return Reconciliation([.create(self.wanted).tolerating(.alreadyExists)])
         }

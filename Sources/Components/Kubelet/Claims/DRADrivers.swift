@@ -202,14 +202,22 @@ final class DRADrivers: Sendable {
 extension DriverTable.Instance {
     /// A method of the DRA service in this instance's version. All versions have the same messages.
     func method<Request, Response>(_ method: RPCMethod<Request, Response>) -> RPCMethod<Request, Response> {
-        let service = "k8s.io.kubelet.pkg.apis.dra.\(self.version).DRAPlugin"
-        return RPCMethod(service: service, name: method.name, clientStreaming: false, serverStreaming: false)
+        method.moved(to: "k8s.io.kubelet.pkg.apis.dra.\(self.version).DRAPlugin")
     }
 
     /// The method of the health service in this instance's version. Both versions have the same messages.
     var healthMethod: RPCMethod<DRAHealthAPI.NodeWatchResourcesRequest, DRAHealthAPI.NodeWatchResourcesResponse> {
-        let name = DRAHealthAPI.DRAResourceHealthService.nodeWatchResources.name
-        let service = "\(self.healthVersion).DRAResourceHealth"
-        return RPCMethod(service: service, name: name, clientStreaming: false, serverStreaming: true)
+        DRAHealthAPI.DRAResourceHealthService.nodeWatchResources.moved(to: "\(self.healthVersion).DRAResourceHealth")
+    }
+}
+
+extension RPCMethod {
+    fileprivate func moved(to service: String) -> RPCMethod {
+        RPCMethod(
+            service: service,
+            name: self.name,
+            clientStreaming: self.clientStreaming,
+            serverStreaming: self.serverStreaming
+        )
     }
 }

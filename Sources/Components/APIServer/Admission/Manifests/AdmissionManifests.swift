@@ -6,11 +6,13 @@ internal import Logging
 
 /// The webhooks and policies from the directories that the admission configuration names.
 struct AdmissionManifests: Sendable {
-    let mutatingPolicies = Replaceable<[BoundPolicy<AdmissionRegistrationV1.MutatingAdmissionPolicy>]>([])
-    let mutatingWebhooks = Replaceable<[WebhookHook]>([])
-    let validatingPolicies = Replaceable<[BoundPolicy<AdmissionRegistrationV1.ValidatingAdmissionPolicy>]>([])
-    let validatingWebhooks = Replaceable<[WebhookHook]>([])
+    let mutatingPolicies = ManifestRules<BoundPolicy<AdmissionRegistrationV1.MutatingAdmissionPolicy>>()
+    let mutatingWebhooks = ManifestRules<WebhookHook>()
+    let validatingPolicies = ManifestRules<BoundPolicy<AdmissionRegistrationV1.ValidatingAdmissionPolicy>>()
+    let validatingWebhooks = ManifestRules<WebhookHook>()
     let directories: [(plugin: ManifestPlugin, file: ReloadedFile)]
+    /// The digests of the files that are in force, for the metrics.
+    let hashes = Replaceable<[ManifestPlugin: String]>([:])
     private let features: FeatureGates
 
     /// Reads the directories, and throws if one cannot be read. Nothing is in force before `load()`.
@@ -57,6 +59,8 @@ struct AdmissionManifests: Sendable {
             let list: ([AdmissionRegistrationV1.ValidatingWebhookConfiguration]) -> [WebhookHook] = WebhookHook.all
             self.validatingWebhooks.replace(by: try ManifestObjects.hooks(in: files, features: self.features, list))
         }
+        let hash = files.hash
+        self.hashes.change { $0[plugin] = hash }
     }
 
     private static func naming<Value>(_ plugin: ManifestPlugin, at path: String, _ body: () throws -> Value) throws

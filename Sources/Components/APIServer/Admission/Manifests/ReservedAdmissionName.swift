@@ -24,9 +24,3 @@ enum ReservedAdmissionName {
         definition.configuresAdmission && name.hasSuffix(Self.suffix)
     }
 }
-
-extension ResourceDefinition {
-    /// True for webhook configurations, policies and bindings. Only the webhooks and policies from files see writes to
-    /// these, since one from the API must never be able to block its own removal.
-    var configuresAdmission: Bool { self.group == "admissionregistration.k8s.io" }
-}

@@ -14,8 +14,8 @@ struct AdmissionPolicies: Sendable {
         authorizer: any Authorizer,
         metrics: MetricRegistry
     ) {
-        guard let mutating = PolicySet(stored, watchCaches, fromFiles: manifests.mutatingPolicies),
-            let validating = PolicySet(stored, watchCaches, fromFiles: manifests.validatingPolicies)
+        guard let mutating = PolicySet(stored, watchCaches, manifests: manifests.mutatingPolicies),
+            let validating = PolicySet(stored, watchCaches, manifests: manifests.validatingPolicies)
         else { return nil }
         self.mutating = MutatingPolicies(policies: mutating, authorizer: authorizer, metrics: metrics)
         self.validating = ValidatingPolicies(policies: validating, authorizer: authorizer)

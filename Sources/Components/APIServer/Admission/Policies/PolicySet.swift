@@ -28,18 +28,18 @@ final class PolicySet<Policy: AdmissionPolicy>: Sendable {
 
     private let policies: ObjectMirror<Policy>
     private let bindings: ObjectMirror<Policy.Binding>
-    private let fromFiles: Replaceable<[BoundPolicy<Policy>]>
+    private let manifests: ManifestRules<BoundPolicy<Policy>>
     let stored: StoredObjects
     /// The compiled policies by their UIDs, each kept until the policy changes.
     private let cache = Mutex<[String: CompiledPolicy<Policy>]>([:])
     private let programs = ProgramCache()
 
     /// Nil when the kinds are not served.
-    init?(_ stored: StoredObjects, _ watchCaches: WatchCaches, fromFiles: Replaceable<[BoundPolicy<Policy>]>) {
+    init?(_ stored: StoredObjects, _ watchCaches: WatchCaches, manifests: ManifestRules<BoundPolicy<Policy>>) {
         guard let policies = stored.of(Policy.self), let bindings = stored.of(Policy.Binding.self) else { return nil }
         self.policies = ObjectMirror(policies, watchCaches)
         self.bindings = ObjectMirror(bindings, watchCaches)
-        self.fromFiles = fromFiles
+        self.manifests = manifests
         self.stored = stored
     }
 
@@ -61,7 +61,7 @@ final class PolicySet<Policy: AdmissionPolicy>: Sendable {
     /// ordered by the names of policies, bindings and parameters.
     func invocations(for attributes: AdmissionAttributes) async throws -> [Result<Invocation, Failure>] {
         var found: [Result<Invocation, Failure>] = []
-        for bound in self.fromFiles.value + (attributes.definition.configuresAdmission ? [] : self.fromAPI) {
+        for bound in self.manifests.all(for: attributes.definition, fromAPI: self.fromAPI) {
             found += try await self.invocations(of: bound.policy, bindings: bound.bindings, for: attributes)
         }
         return found

@@ -20,13 +20,13 @@ struct AdmissionWebhooks: Sendable {
         let dispatcher = WebhookDispatcher(stored: stored, servers: stored.servers, makeUID: makeUID)
         self.mutating = MutatingWebhooks(
             configurations: ObjectMirror(mutating, watchCaches),
-            fromFiles: manifests.mutatingWebhooks,
+            manifests: manifests.mutatingWebhooks,
             matcher: matcher,
             dispatcher: dispatcher
         )
         self.validating = ValidatingWebhooks(
             configurations: ObjectMirror(validating, watchCaches),
-            fromFiles: manifests.validatingWebhooks,
+            manifests: manifests.validatingWebhooks,
             matcher: matcher,
             dispatcher: dispatcher
         )

@@ -5,15 +5,14 @@ internal import KubernetesAPI
 /// Lets webhooks change a write, one after the other.
 struct MutatingWebhooks: AdmissionStep {
     let configurations: ObjectMirror<AdmissionRegistrationV1.MutatingWebhookConfiguration>
-    let fromFiles: Replaceable<[WebhookHook]>
+    let manifests: ManifestRules<WebhookHook>
     let matcher: WebhookMatcher
     let dispatcher: WebhookDispatcher
 
     var seesParts: Bool { true }
 
     func admit(_ attributes: inout AdmissionAttributes) async throws {
-        let fromAPI = attributes.definition.configuresAdmission ? [] : self.configurations.all
-        let hooks = self.fromFiles.value + WebhookHook.all(fromAPI)
+        let hooks = self.manifests.all(for: attributes.definition, fromAPI: WebhookHook.all(self.configurations.all))
         guard !hooks.isEmpty else { return }
         attributes.reinvocation.webhooks.begin(with: attributes.object)
         for hook in hooks where attributes.reinvocation.webhooks.admits(hook) {

@@ -3,15 +3,14 @@ internal import KubernetesAPI
 /// Lets webhooks refuse a write; all are asked at once.
 struct ValidatingWebhooks: AdmissionStep {
     let configurations: ObjectMirror<AdmissionRegistrationV1.ValidatingWebhookConfiguration>
-    let fromFiles: Replaceable<[WebhookHook]>
+    let manifests: ManifestRules<WebhookHook>
     let matcher: WebhookMatcher
     let dispatcher: WebhookDispatcher
 
     var seesParts: Bool { true }
 
     func validate(_ attributes: inout AdmissionAttributes) async throws {
-        let fromAPI = attributes.definition.configuresAdmission ? [] : self.configurations.all
-        let hooks = self.fromFiles.value + WebhookHook.all(fromAPI)
+        let hooks = self.manifests.all(for: attributes.definition, fromAPI: WebhookHook.all(self.configurations.all))
         guard !hooks.isEmpty else { return }
         let seen = attributes
         let denials = try await withThrowingTaskGroup(of: (Int, StatusError?).self) { group in

@@ -22,7 +22,8 @@ extension RoleTable {
 
     private mutating func addTrustBundles() {
         self.controller("kube-apiserver-serving-clustertrustbundle-publisher") {
-            $0.allow([.attest], on: ["signers"], in: [.certificates], names: ["kubernetes.io/kube-apiserver-serving"])
+            let signer = CertificatesV1.ClusterTrustBundle.servingSigner
+            $0.allow([.attest], on: ["signers"], in: [.certificates], names: [signer])
             $0.allow([.create, .delete, .list, .update, .watch], on: ["clustertrustbundles"], in: [.certificates])
             $0.allowRecordingEvents()
         }
