@@ -61,6 +61,14 @@ package struct NodeUpgrade {
         if let blocker = VersionSkew.blocker(toDataFormatOf: new.text, after: old.text) {
             return (rows, [blocker])
         }
+        if let downgrade = Downgrade(from: old.minor, to: new.minor, gates: self.options.featureGates) {
+            let configuration = try NodeQuestions(options: self.options, logger: self.logger).clientConfiguration()
+            let worker = self.options.isWorker ? self.options.nodeName : nil
+            let blockers = try await KubernetesClient.with(configuration, logger: self.logger) {
+                try await downgrade.blockers(asking: $0, onlyOn: worker)
+            }
+            guard blockers.isEmpty else { return (rows, blockers) }
+        }
         if self.options.isWorker {
             // A worker reaches the API server through its own balancer.
             let balancer = ControlPlaneEndpoint(host: "127.0.0.1", port: self.options.apiServer.port)

@@ -438,7 +438,7 @@ package struct LocalCluster: Sendable {
     }
 
     /// Runs `body` with the administrator's client of a control plane.
-    private static func withClient(
+    static func withClient(
         of node: LocalNode,
         _ body: @escaping @Sendable (KubernetesClient) async throws -> Void
     )

@@ -16,7 +16,8 @@ package struct LocalUpgrade {
     /// The nodes, in the order that the version skew policy allows.
     private let nodes: [LocalNode]
 
-    /// Prepares the upgrade to a program, or to this one for nil. Throws unless all nodes run.
+    /// Prepares the upgrade to a program, or to this one for nil. Throws unless all nodes run, and if objects use a
+    /// feature that the program lacks.
     package init(_ cluster: LocalCluster, to program: String?) async throws {
         let nodes = cluster.nodes.filter(\.isSetUp)
         let links = try? HostLinks()
@@ -26,8 +27,15 @@ package struct LocalUpgrade {
         let path = program ?? Program.ownPath
         self.program = try Descriptor(path: path, .readOnly).path ?? path
         self.cluster = cluster
-        let old = try await NodeUpgrade.version(of: cluster.servingControlPlane().runningProgram())
+        let controlPlane = try cluster.servingControlPlane()
+        let old = try await NodeUpgrade.version(of: controlPlane.runningProgram())
         let new = try await NodeUpgrade.version(of: self.program)
+        // The workers go back first, and each sees only its own pods.
+        if let downgrade = Downgrade(from: old.minor, to: new.minor, gates: controlPlane.options.featureGates) {
+            try await LocalCluster.withClient(of: controlPlane) {
+                try BootstrapError.refuseUpgrade(for: await downgrade.blockers(asking: $0))
+            }
+        }
         // No kubelet may be newer than an API server.
         self.nodes = new.minor < old.minor ? nodes.reversed() : nodes
     }

@@ -65,7 +65,7 @@ package struct FeatureGates: Hashable, Sendable, CustomStringConvertible {
     package func has(_ feature: Feature) -> Bool { self.enabled.contains(feature) }
 
     /// True if the gate was switched on by its name or by `AllBeta`, and is not merely on by default.
-    func isAskedFor(_ feature: Feature) -> Bool {
+    package func isAskedFor(_ feature: Feature) -> Bool {
         self.choices[feature.rawValue] ?? Self.groups[.beta].flatMap { self.choices[$0] } ?? false
     }
 

@@ -1,5 +1,3 @@
-package import Wire
-
 extension MessageSchema {
     /// These types, and all that hold one of them at any depth.
     package static func holders(of types: Set<MessageSchema>) -> Set<MessageSchema> {
