@@ -140,7 +140,6 @@ struct ServerHealthTests {
                 "# TYPE apiserver_request_duration_seconds histogram",
                 #"apiserver_current_inflight_requests{request_kind="readOnly"} 1"#,
                 #"apiserver_resource_objects{group="",resource="namespaces"} "#,
-                #"apiserver_storage_objects{resource="namespaces"} "#,
                 #"apiserver_flowcontrol_nominal_limit_seats{priority_level="workload-low"} 245"#,
                 "# TYPE apiserver_request_sli_duration_seconds histogram",
                 #"apiserver_client_certificate_expiration_seconds_bucket{le="2.592e+06"} "#,

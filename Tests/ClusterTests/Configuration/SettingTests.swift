@@ -54,6 +54,14 @@ struct SettingTests {
         }
     }
 
+    @Test(arguments: [
+        ("192.0.2.1", true), ("0.0.0.0", true), ("127.0.0.1", false), ("fe80::1", false), ("example.com", false),
+    ])
+    func anAdvertisedAddressMustSuitAnEndpoint(address: String, isAccepted: Bool) {
+        let command = try? APIServerCommand.parse(["--data-dir", "/nonexistent", "--advertise-address", address])
+        #expect((command != nil) == isAccepted)
+    }
+
     @Test func theHelpHasAHeadingForEachSection() {
         let help = UpCommand.helpMessage()
         #expect(help.contains("\nINGRESS:\n  --ingress <true|false>") && help.contains("\nLOAD BALANCERS:\n"))

@@ -61,7 +61,8 @@ struct APIServerCommand: AsyncParsableCommand {
         configuration.files.clientAuthority = self.clientCaFile
         let any = self.serviceClusterIpRange.contains(":") ? "::" : "0.0.0.0"
         configuration.addresses = [.tcp(host: self.bindAddress ?? any, port: settings.apiServer.port)]
-        configuration.advertiseAddress = self.advertiseAddress ?? self.defaultAdvertiseAddress
+        configuration.advertiseAddress =
+            self.advertiseAddress.flatMap { Self.isSpecific($0) ? $0 : nil } ?? self.defaultAdvertiseAddress
         configuration.serviceCIDRs = self.serviceClusterIpRange.split(separator: ",").map(String.init)
         configuration.serviceAccountKey = try await self.serviceAccountKey()
         configuration.takesBootstrapTokens = self.enableBootstrapTokenAuth
@@ -149,6 +150,15 @@ struct APIServerCommand: AsyncParsableCommand {
         }
         if !self.serviceAccountKeyFile.isEmpty, self.serviceAccountSigningKeyFile == nil {
             throw ValidationError("--service-account-key-file needs --service-account-signing-key-file")
+        }
+        // As for kube-apiserver, an unspecified address stands for the default.
+        if let address = self.advertiseAddress,
+            IPAddress(address).map({ $0.isGlobalUnicast || $0.specialRange == .unspecified }) != true
+        {
+            throw ValidationError(
+                "--advertise-address \(address) cannot be an endpoint of the kubernetes Service: "
+                    + "give an IP address that is not loopback, link-local or multicast, or leave the flag out"
+            )
         }
     }
 

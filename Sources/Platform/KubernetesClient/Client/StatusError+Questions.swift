@@ -27,7 +27,8 @@ extension StatusError {
     /// True if the object with the write's UID is gone, even if another one has its name now. An update reports that as
     /// a failed precondition, a patch as a validation error.
     package var isOfFormerObject: Bool {
-        if self.isConflict { return self.status.message.contains("Precondition failed: UID in precondition") }
+        // The first word of this message is in lower case for a CRD.
+        if self.isConflict { return self.status.message.contains("failed: UID in precondition") }
         return self.reason == .invalid && self.status.details?.causes.contains { $0.field == "metadata.uid" } == true
     }
 }

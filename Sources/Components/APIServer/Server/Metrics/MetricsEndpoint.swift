@@ -46,12 +46,6 @@ struct MetricsEndpoint: Sendable {
                 (MetricsWriter.labels(["group": $0.key.group, "resource": $0.key.resource]), $0.value)
             }
         )
-        writer.add(
-            "apiserver_storage_objects",
-            .gauge,
-            "Deprecated: use apiserver_resource_objects.",
-            self.counts.all.map { (MetricsWriter.label("resource", $0.key.description), $0.value) }
-        )
         self.budget.write(to: &writer)
         if let flow = self.flow { FlowMetrics.write(flow.snapshot(), to: &writer) }
         if let audit = self.audit { Self.write(audit, to: &writer) }

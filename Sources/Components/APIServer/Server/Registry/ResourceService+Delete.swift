@@ -126,8 +126,9 @@ extension ResourceService {
         for (name, wanted, found, fate) in properties {
             guard let wanted, wanted != found else { continue }
             // Kubernetes has separate deletion code, with different messages, for these two kinds.
-            if ["Namespace", "CustomResourceDefinition"].contains(call.definition.kind) {
-                let cause = "Precondition failed: \(name) in precondition: \(wanted), \(name) in object meta: \(found)"
+            let leads = ["Namespace": "Precondition", "CustomResourceDefinition": "precondition"]
+            if let lead = leads[call.definition.kind] {
+                let cause = "\(lead) failed: \(name) in precondition: \(wanted), \(name) in object meta: \(found)"
                 throw StatusError.conflict(call.groupResource, call.name, cause)
             }
             let kind = GroupResource(group: call.definition.group, resource: call.definition.kind)
