@@ -101,6 +101,16 @@ struct PodSecurityTests {
         }
     }
 
+    @Test(arguments: [("v1.36", 403), ("v1.37", 201)], ["tcp_slow_start_after_idle", "tcp_notsent_lowat"])
+    func aSysctlIsAllowedFromItsVersionOn(policy: (version: String, status: Int), name: String) async throws {
+        try await TestServer.run { server in
+            let label = "pod-security.kubernetes.io/enforce"
+            try await self.namespace(server, #""\#(label)":"baseline","\#(label)-version":"\#(policy.version)""#)
+            let sysctls = #""securityContext":{"sysctls":[{"name":"net.ipv4.\#(name)","value":"1"}]},"#
+            #expect(try await self.create(server, sysctls + Self.bare).status == policy.status)
+        }
+    }
+
     @Test func warningsReachTheClient() async throws {
         try await TestServer.run { server in
             try await self.namespace(server, #""pod-security.kubernetes.io/warn":"baseline""#)

@@ -93,6 +93,31 @@ struct ProxyAddressTests {
         }
     }
 
+    /// The address is forbidden, so that the answer shows that it was chosen, and nothing has to listen there.
+    @Test func servicesLeadToThePodsOfTheirSlices() async throws {
+        try await TestServer.run {
+            $0.disabledAdmissionPlugins = ["ServiceAccount"]
+        } _: { server in
+            let pod = #"{"metadata":{"name":"p"},"spec":{"containers":[{"name":"c","image":"i"}]}}"#
+            try await server.make(Self.core + "/pods", pod)
+            try await self.addPod(server, address: "239.1.2.3")
+            let target = #""targetRef":{"kind":"Pod","namespace":"default","name":"p"}"#
+            for (name, fields, status) in [
+                ("ready", target, 400), ("unready", target + #","conditions":{"ready":false}"#, 503),
+                ("foreign", #""hostname":"h""#, 503),
+            ] {
+                let slice = """
+                    {"metadata":{"name":"\(name)-1","labels":{"kubernetes.io/service-name":"\(name)"}},
+                    "addressType":"IPv4","endpoints":[{"addresses":["239.1.2.3"],\(fields)}],"ports":[{"port":80}]}
+                    """
+                try await server.make("/apis/discovery.k8s.io/v1/namespaces/default/endpointslices", slice)
+                let answer = try await server.send("GET", Self.core + "/services/http:\(name):/proxy/")
+                #expect(answer.status == status, "\(answer.text)")
+                #expect((answer["message"] == "address not allowed") == (name == "ready"))
+            }
+        }
+    }
+
     /// Whoever answers for a name could else mix a forbidden address in, to be connected to where another fails.
     @Test func allAddressesOfANameMustBeAllowed() async throws {
         let lookups = NameLookups { name in

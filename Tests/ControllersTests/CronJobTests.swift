@@ -150,6 +150,36 @@ struct CronJobTests {
         #expect(simulation.events.contains(warning))
     }
 
+    @Test func aJobThatTheStatusLacksIsAdopted() {
+        var simulation = self.simulation()
+        simulation.advance(by: .seconds(60))
+        simulation.settle()
+        simulation.change(BatchV1.CronJob.self, self.key) { $0.status = BatchV1.CronJobStatus() }
+        simulation.settle()
+        let name = "tick-\(1_700_000_060 / 60)"
+        let status = simulation.world.get(BatchV1.CronJob.self, self.key)?.status
+        #expect(self.jobs(simulation) == [name])
+        #expect(status?.active.map(\.name) == [name] && status?.lastScheduleTime != nil)
+    }
+
+    @Test func theJobOfAFormerCronJobOfThatNameIsIgnored() throws {
+        var cron = try #require(self.simulation().world.get(BatchV1.CronJob.self, self.key))
+        // Without a garbage collector, the Job outlives its owner.
+        var simulation = Simulation([CronJobController()])
+        simulation.create(cron)
+        cron.metadata.uid = "former"
+        simulation.create(
+            BatchV1.Job {
+                $0.metadata.namespace = "default"
+                $0.metadata.name = "tick-1"
+                $0.metadata.ownerReferences = [MetaV1.OwnerReference(controller: cron)]
+            }
+        )
+        simulation.advance(by: .seconds(60))
+        simulation.settle()
+        #expect(simulation.events == ["SuccessfulCreate: Created job tick-\(1_700_000_060 / 60)"])
+    }
+
     @Test func whatWasMissedIsMadeUpForOnce() {
         var simulation = self.simulation()
         simulation.advance(by: .seconds(3600))

@@ -112,6 +112,20 @@ struct JobTests {
         #expect(simulation.events.last == "BackoffLimitExceeded: Job has reached the specified backoff limit")
     }
 
+    @Test func podsThatGoOnStayActiveDuringThePause() throws {
+        var simulation = self.simulation(
+            self.job {
+                $0.spec.completionMode = .indexed
+                $0.spec.completions = 2
+                $0.spec.parallelism = 2
+            }
+        )
+        self.end(&simulation, "Failed", index: 0)
+        let status = try self.status(simulation)
+        #expect(simulation.world.list(CoreV1.Pod.self).count == 2)
+        #expect(status.active == 1 && status.failed == 1)
+    }
+
     @Test func deadlineEndsTheJob() throws {
         var simulation = self.simulation(self.job { $0.spec.activeDeadlineSeconds = 30 })
         simulation.advance(by: .seconds(29))

@@ -60,6 +60,22 @@ struct SubPathTests {
         }
     }
 
+    @Test func aMountThatHasDiedIsReplaced() throws {
+        try Scratch.with { root in
+            try Files.makeDirectories(root + "/volume/a")
+            // Like a dead mount, a loop of links makes `lstat` fail. It goes when the kubelet unmounts.
+            try Scratch.link(root + "/parts", to: "parts")
+            let calls = Racer { _ = unlink(root + "/parts") }
+            try SubPath(volume: root + "/volume", path: "a").bind(
+                at: root + "/parts/0",
+                in: .init(creating: root),
+                calls
+            )
+            let wanted = try #require(Files.identity(of: root + "/volume/a"))
+            #expect(calls.bound.withLock { $0 } == [wanted.device, wanted.inode])
+        }
+    }
+
     @Test func aFileIsBoundToAFile() throws {
         try Scratch.with { root in
             try Files.makeDirectories(root + "/volume/..data.1")

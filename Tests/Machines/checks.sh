@@ -102,6 +102,51 @@ is_diagnosed_while_stopped() {
 applies_limits() {
     prints $((64 << 20)) in_pod server cat /sys/fs/cgroup/memory.max
     prints '25000 100000' in_pod server cat /sys/fs/cgroup/cpu.max
+    prints '0 0 max' memory_levels server
+}
+
+# memory_levels POD: prints memory.min, memory.low and memory.high of a pod's container.
+memory_levels() { in_pod "$1" cat /sys/fs/cgroup/memory.{min,low,high} | xargs; }
+
+# protected_memory: prints memory.min and memory.low of all pods, and memory.low of the Burstable ones.
+protected_memory() {
+    local pods=/sys/fs/cgroup/martlet.slice/martlet-kubepods.slice
+    cat $pods/memory.{min,low} $pods/martlet-kubepods-burstable.slice/memory.low | xargs
+}
+
+# The Guaranteed pod `server` requests 64 MiB.
+protects_and_throttles_memory() {
+    prints '0 0 0' protected_memory
+    trap 'rm -f /etc/martlet/config.yaml' EXIT
+    cat > /etc/martlet/config.yaml << 'END'
+apiVersion: martlet.io/v1
+kind: ClusterConfiguration
+kubelet: {memoryReservationPolicy: TieredReservation, memoryThrottlingFactor: 0.5}
+END
+    systemctl restart martlet
+    mctl apply -f - << 'END'
+apiVersion: v1
+kind: Pod
+metadata: {name: tiered}
+spec:
+  terminationGracePeriodSeconds: 1
+  containers:
+  - name: c
+    image: martlet.local/hello:1
+    command: [busybox, sleep, "3600"]
+    resources: {requests: {memory: 32Mi}, limits: {memory: 64Mi}}
+END
+    eventually prints "0 $((32 << 20)) $((48 << 20))" memory_levels tiered
+    mctl patch pod tiered --subresource resize \
+        -p '{"spec": {"containers": [{"name": "c", "resources": {"requests": {"memory": "48Mi"}}}]}}'
+    eventually prints "0 $((48 << 20)) $((56 << 20))" memory_levels tiered
+    eventually prints "$((112 << 20)) $((48 << 20)) $((48 << 20))" protected_memory
+    systemctl daemon-reload
+    prints "0 $((48 << 20)) $((56 << 20))" memory_levels tiered
+    rm /etc/martlet/config.yaml
+    systemctl restart martlet
+    eventually prints '0 0 0' protected_memory
+    mctl delete pod/tiered
 }
 
 names_the_oom_kill() {

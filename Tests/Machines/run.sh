@@ -56,6 +56,7 @@ if is_wanted node; then
     check "martlet status and check find nothing" on one is_found_well
     check "martlet status lists the pods of a stopped node, and the bundle has the journal" on one is_diagnosed_while_stopped
     check "limits reach the cgroup" on one applies_limits
+    check "memory QoS follows its settings and a resize" on one protects_and_throttles_memory
     check "pods are in slices and scopes of systemd" on one uses_the_systemd_driver
     check "a container over its limit is OOMKilled" on one names_the_oom_kill
     check "AppArmor confines containers" on one confines_by_apparmor

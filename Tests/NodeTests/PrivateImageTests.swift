@@ -30,7 +30,9 @@ import Wire
                             pod.spec.restartPolicy = .never
                             pod.spec.containers[0].image = image
                             pod.spec.containers[0].imagePullPolicy = policy
-                            pod.spec.imagePullSecrets = [CoreV1.LocalObjectReference { $0.name = name }]
+                            pod.spec.imagePullSecrets = [name, "absent"].map { name in
+                                CoreV1.LocalObjectReference { $0.name = name }
+                            }
                         }
                         kubelet.pods.update(pod)
                         _ = try await kubelet.wait(for: pod) { status in
@@ -40,6 +42,11 @@ import Wire
                         try await kubelet.delete(pod)
                     }
                 }
+                // Only the pull that has failed reports the Secrets that are missing.
+                let reason = "FailedToRetrieveImagePullSecret"
+                let events = cluster.state.withLock { $0.events }.filter { $0.hasPrefix(reason) }
+                let text = "Unable to retrieve some image pull secrets (stranger, absent)"
+                #expect(Set(events) == ["\(reason): \(text); attempting to pull the image may not succeed."])
             }
         }
     }

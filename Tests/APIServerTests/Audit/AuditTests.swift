@@ -77,6 +77,34 @@ struct AuditTests {
         }
     }
 
+    @Test func theFirstFiftyFailedValidationsAreListed() async throws {
+        let group = "/apis/admissionregistration.k8s.io/v1/"
+        let validations = Array(repeating: #"{"expression":"false"}"#, count: 30).joined(separator: ",")
+        let policy = """
+            {"metadata":{"name":"p"},"spec":{"validations":[\(validations)],"matchConstraints":{"resourceRules":
+            [{"operations":["CREATE"],"apiGroups":[""],"apiVersions":["v1"],"resources":["secrets"]}]}}}
+            """
+        let events = try await self.run { server in
+            try await server.make(group + "validatingadmissionpolicies", policy)
+            for name in ["a", "b"] {
+                let spec = #"{"policyName":"p","validationActions":["Warn","Audit"]}"#
+                let binding = #"{"metadata":{"name":"\#(name)"},"spec":\#(spec)}"#
+                try await server.make(group + "validatingadmissionpolicybindings", binding)
+            }
+            let secrets = "/api/v1/namespaces/default/secrets?dryRun=All"
+            try await eventually {
+                let answer = try await server.send("POST", secrets, #"{"metadata":{"name":"s"}}"#)
+                return answer.headers.all("warning").contains { $0.contains("binding 'b'") }
+            }
+        }
+        let key = "validation.policy.admission.k8s.io/validation_failure"
+        let texts = events.compactMap { $0["annotations"]?[key]?.string }
+        let text = try #require(texts.last)
+        let failures = try JSONParser.parse(Array(text.utf8)).array ?? []
+        #expect(failures.count == 50)
+        #expect(failures.last?["binding"] == "b" && failures.last?["expressionIndex"] == 19)
+    }
+
     @Test func eventsAreAsKubernetesWritesThem() async throws {
         let id = "11111111-2222-3333-4444-555555555555"
         let events = try await self.run { server in

@@ -22,6 +22,7 @@ struct SysctlTests {
 
     @Test(arguments: [
         "kernel.shm_rmid_forced", "net.ipv4.tcp_rmem", "net/ipv4/tcp_syncookies", "net.ipv4.tcp_notsent_lowat",
+        "net.ipv4.tcp_slow_start_after_idle",
     ])
     func harmlessOnesAreAllowed(_ name: String) {
         #expect(SysctlAllowList().rejection(of: Self.pod(name)) == nil)
