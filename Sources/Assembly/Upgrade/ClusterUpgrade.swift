@@ -91,7 +91,8 @@ package struct ClusterUpgrade {
         for line in TextColumns(rows: plan.rows, gap: 3).lines { self.console.line(line) }
         var blockers = plan.blockers
         if plan.restartsControlPlane { blockers += try await NodeUpgrade.quorumBlockers(options, logger: logger) }
-        if !plan.targets.isEmpty, let newest = known.compactMap(\.minor).max(),
+        // This holds even if no node is a target, since those with a package go back by other means.
+        if let newest = known.compactMap(\.minor).max(),
             let downgrade = Downgrade(from: newest, to: version.minor, gates: options.featureGates)
         {
             blockers += try await downgrade.blockers(asking: self.client)

@@ -12,15 +12,21 @@ package struct Downgrade: Sendable {
         var feature: Feature
         /// The minor version of that release.
         var minor: Int
-        /// True if the program of the release before has the feature when its gate is set.
-        var wasOptional: Bool
+        /// The gates with which the program of the release before has the feature; none if it cannot have it.
+        var gates: [Feature]
+
+        func isKept(by gates: FeatureGates) -> Bool { !self.gates.isEmpty && self.gates.allSatisfy(gates.isAskedFor) }
     }
 
     private static let additions = [
-        Addition(feature: .clusterTrustBundle, minor: 37, wasOptional: true),
-        Addition(feature: .clusterTrustBundleProjection, minor: 37, wasOptional: true),
-        Addition(feature: .draDeviceTaintRules, minor: 37, wasOptional: true),
-        Addition(feature: .podCertificateRequest, minor: 37, wasOptional: false),
+        Addition(feature: .clusterTrustBundle, minor: 37, gates: [.clusterTrustBundle]),
+        Addition(
+            feature: .clusterTrustBundleProjection,
+            minor: 37,
+            gates: [.clusterTrustBundle, .clusterTrustBundleProjection]
+        ),
+        Addition(feature: .draDeviceTaintRules, minor: 37, gates: [.draDeviceTaintRules]),
+        Addition(feature: .podCertificateRequest, minor: 37, gates: []),
     ]
     private static let pageSize = 500
 
@@ -31,9 +37,7 @@ package struct Downgrade: Sendable {
 
     /// Describes a change between two minor versions; nil if it loses no feature, as with any upgrade.
     package init?(from old: Int, to new: Int, gates: FeatureGates) {
-        let lost = Self.additions.filter {
-            new < $0.minor && $0.minor <= old && !($0.wasOptional && gates.isAskedFor($0.feature))
-        }
+        let lost = Self.additions.filter { new < $0.minor && $0.minor <= old && !$0.isKept(by: gates) }
         guard !lost.isEmpty else { return nil }
         let names = Set(lost.map(\.feature.rawValue))
         let gated = MessageSchema.all.filter { $0.fields.contains { names.contains($0.featureGate ?? "") } }
@@ -97,7 +101,8 @@ package struct Downgrade: Sendable {
 
     private func blocker(_ addition: Addition, users: [String]) -> String {
         let gate = addition.feature.rawValue
-        let alternative = addition.wasOptional ? ", or set the feature gate \(gate)=true on all nodes" : ""
+        let settings = addition.gates.map { "\($0.rawValue)=true" }.joined(separator: ",")
+        let alternative = settings.isEmpty ? "" : ", or add \(settings) to the feature gates of all nodes"
         return "v1.\(self.minor) would lack the feature \(gate), which is used by \(users.abridged): "
             + "change or delete those objects first\(alternative)"
     }

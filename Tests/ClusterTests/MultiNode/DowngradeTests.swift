@@ -45,6 +45,14 @@ import Testing
         #expect(try Self.lost("ClusterTrustBundle", serving) == [])
     }
 
+    @Test func aProjectedBundleNeedsTheGateOfItsKindToo() throws {
+        let pod = #"{"spec":\#(Self.certificate.replacing("podCertificate", with: "clusterTrustBundle"))}"#
+        let projection = Feature.clusterTrustBundleProjection
+        #expect(try Self.lost("Pod", pod, gates: FeatureGates([projection])) == [projection])
+        #expect(try Self.lost("Pod", pod, gates: FeatureGates([.clusterTrustBundle])) == [projection])
+        #expect(try Self.lost("Pod", pod, gates: FeatureGates([.clusterTrustBundle, projection])) == [])
+    }
+
     @Test func aGateHelpsOnlyIfTheEarlierProgramHasIt() throws {
         let gates = FeatureGates([.draDeviceTaintRules, .podCertificateRequest])
         #expect(try Self.lost("DeviceTaintRule", "{}", gates: gates) == [])
