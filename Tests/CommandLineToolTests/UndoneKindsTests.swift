@@ -17,7 +17,7 @@ struct UndoneKindsTests {
         }
         let version: JSONValue = ["version": "v1", "resources": .array(resources)]
         let groups: JSONValue = ["items": [["metadata": ["name": "certificates.k8s.io"], "versions": [version]]]]
-        let server = FakeServer { $0.path == "/apis" ? groups : nil }
+        let server = FakeServer { $0.path == "/apis" ? groups : ["items": []] }
         var selection = ObjectSelection(arguments: [])
         _ = try await DefaultSelection(&selection, server.session)
         #expect(selection.arguments == ["others.certificates.k8s.io"])
@@ -27,6 +27,22 @@ struct UndoneKindsTests {
     func onlyTheServingBundleIsLeftToItsController(signer: String, isLeft: Bool) {
         let bundle = CertificatesV1.ClusterTrustBundle { $0.spec.signerName = signer }
         #expect(Manifest(bundle).isMadeByController == isLeft)
+    }
+
+    @Test(arguments: ["NoExecute", "None"])
+    func aTaintRuleDoesNotGetItsFormerTimeBack(effect: String) async throws {
+        func rule(added: String) -> Manifest {
+            let taint: JSONValue = ["effect": .string(effect), "timeAdded": .string(added)]
+            let json: JSONValue = ["metadata": ["name": "repair"], "spec": ["taint": taint]]
+            return Manifest(resource: ServedResource(ResourceV1.DeviceTaintRule.self), json: json)
+        }
+        let former = rule(added: "2026-01-01T00:00:00Z")
+        let recreation = try await Recreation(former, at: 5, FakeServer().session)
+        #expect(recreation.object.json[at: "spec.taint"] == ["effect": .string(effect)])
+        #expect(recreation.warnings.count == (effect == "NoExecute" ? 1 : 0))
+        // The server sets the time anew only if an update leaves it as it is.
+        let live = rule(added: "2026-02-02T00:00:00Z")
+        #expect(former.withBookkeeping(of: live.json).json.text("spec.taint.timeAdded") == "2026-02-02T00:00:00Z")
     }
 
     @Test(arguments: ["True", "False"])

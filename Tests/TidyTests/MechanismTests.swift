@@ -3,7 +3,7 @@ import Testing
 /// Rules that keep one mechanism for each purpose, and one plain step on each line.
 struct MechanismTests {
     /// Paths such as `"status.phase"` in `mctl`, where a typing mistake reads as empty. The number may only fall.
-    private static let stringPathsMax = 133
+    private static let stringPathsMax = 131
 
     /// Returns the places of the lines of code that pass a test.
     private static func places(in files: [SourceTree.File], where isFound: (String) -> Bool) -> [String] {

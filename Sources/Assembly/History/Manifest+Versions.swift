@@ -24,6 +24,16 @@ extension Manifest {
 
     var isClaim: Bool { self.resource.objectPrefix == "persistentvolumeclaim" }
 
+    private var isTaintRule: Bool { self.resource.objectPrefix == "devicetaintrule.resource.k8s.io" }
+
+    /// The warning for an object that evicts pods once it is written; nil for any other.
+    var evictionWarning: String? {
+        guard self.isTaintRule, ResourceV1.DeviceTaintRule(viewing: self.json).spec.taint.effect == .noExecute else {
+            return nil
+        }
+        return "\(self.title) evicts the pods that use its devices, unless their claims tolerate its taint"
+    }
+
     /// The object's controller, such as "replicaset/web"; nil if it has none.
     var controllerTitle: String? {
         self.metadata.controllerReference.map { TerminalText.clean("\($0.kind.lowercased())/\($0.name)") }
@@ -57,8 +67,11 @@ extension Manifest {
     /// Returns the object with the status and bookkeeping of another version.
     func withBookkeeping(of other: JSONValue) -> Manifest {
         var result = self
-        for path in Self.bookkeeping { result.json[at: path] = other[at: path] }
-        if self.resource.hasStatusSubresource { result.json[at: "status"] = other[at: "status"] }
+        var paths = Self.bookkeeping
+        if self.resource.hasStatusSubresource { paths.append("status") }
+        // Tolerations run out from this time, which the server sets anew for a new rule and for another effect.
+        if self.isTaintRule { paths.append("spec.taint.timeAdded") }
+        for path in paths { result.json[at: path] = other[at: path] }
         for key in Self.keptAnnotations {
             result.json[at: "metadata.annotations", key: key] = other[at: "metadata.annotations", key: key]
         }

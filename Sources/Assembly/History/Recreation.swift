@@ -33,6 +33,7 @@ struct Recreation {
         if !deleted.metadata.ownerReferences.isEmpty {
             self.warnings.append("\(deleted.title) has no owners any more, since theirs may be other UIDs by now")
         }
+        if let warning = deleted.evictionWarning { self.warnings.append(warning) }
         switch deleted.resource.objectPrefix {
         case "namespace":
             let uid = CoreV1.Namespace(viewing: deleted.json).firstUID

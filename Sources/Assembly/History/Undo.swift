@@ -129,6 +129,7 @@ package struct Undo {
         let fields = live.summary(from: live.essence, to: restoration.after.essence).map { ": " + $0 } ?? ""
         try restorer.writer.report(restoration.after, "restored\(goal.note)\(fields)")
         Self.warnOfBlockers(to: live, session)
+        if let warning = restoration.after.evictionWarning { session.terminal.writeError("Warning: \(warning)\n") }
     }
 
     private static func version(_ query: ObjectSelection.Query, at revision: Int64, _ session: Session) async throws
