@@ -171,6 +171,7 @@ struct CommandTests {
             try await self.run(RunCommand.self, "a", "--image=a", "--image-pull-policy=x"),
             try await self.run(RunCommand.self, "a", "--image=A::"),
             try await self.run(GetCommand.self, "cm", "-L", "a", "-o", "custom-columns=A:.a"),
+            try await self.run(GetCommand.self, "cm", "--show-labels", "-o", "name"),
             try await self.run(ExplainCommand.self, "cm", "--max-depth=1"),
             try await self.run(ExplainCommand.self, "cm", "-R", "--max-depth=-1"),
         ]
@@ -180,6 +181,7 @@ struct CommandTests {
                 "error: invalid image pull policy: x, valid values are: Always, IfNotPresent, Never",
                 "error: invalid image name \"A::\": invalid reference format",
                 "error: --label-columns option cannot be used with custom-columns=A:.a printer",
+                "error: --show-labels option cannot be used with name printer",
                 "error: --max-depth requires --recursive", "error: --max-depth must be non-negative",
             ]
         )

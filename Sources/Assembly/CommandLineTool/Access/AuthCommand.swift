@@ -60,7 +60,9 @@ struct AuthCommand: AsyncParsableCommand {
                     "Warning: resource '\(resource.plural)' is not namespace scoped\(group)\n\n"
                 )
             } else if resource == nil, !["*", "users", "groups"].contains(type) {
-                session.terminal.writeError("Warning: the server doesn't have a resource type '\(type)'\n\n")
+                let (plural, group) = type.lowercased().cut(at: ".")
+                let place = group?.nonEmpty.map { " in group '\($0)'" } ?? ""
+                session.terminal.writeError("Warning: the server doesn't have a resource type '\(plural)'\(place)\n\n")
             }
             let attributes = AuthorizationV1.ResourceAttributes(
                 namespace: self.allNamespaces ? "" : session.namespace,

@@ -54,6 +54,9 @@ struct GetCommand: SessionCommand {
         }
         guard !self.targets.isEmpty || !self.files.isEmpty else { throw CommandError.noResource(for: "get", session) }
         var printer = try self.printing.printer()
+        if self.showLabels, !printer.format.isTable, let output = self.printing.output {
+            throw CommandError("--show-labels option cannot be used with \(output) printer")
+        }
         if case .columns = printer.format, self.labelColumns.contains(where: { !$0.isEmpty }) {
             throw CommandError("--label-columns option cannot be used with \(self.printing.output ?? "") printer")
         }

@@ -62,7 +62,7 @@ struct RunCommand: ChangingCommand {
         let rules = [
             Self.rule("restart policy", self.restart, among: ["Always", "OnFailure", "Never"]),
             Self.rule("image pull policy", self.imagePullPolicy.nonEmpty, among: ["Always", "IfNotPresent", "Never"]),
-            (!DebugOptions.isImage(self.image), "invalid image name \"\(self.image)\": invalid reference format"),
+            (!self.image.isImageReference, "invalid image name \"\(self.image)\": invalid reference format"),
             (self.tty && !self.stdin, "-i/--stdin is required for containers with -t/--tty=true"),
             (self.expose && self.port == nil, "--port must be set when exposing a service"),
             (self.rm && !self.attaches, "--rm should only be used for attached containers"),

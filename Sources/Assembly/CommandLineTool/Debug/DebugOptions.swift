@@ -1,5 +1,4 @@
 internal import ArgumentParser
-internal import CEL
 internal import ClientSession
 internal import KubernetesAPI
 internal import Wire
@@ -47,14 +46,14 @@ struct DebugOptions: ParsableArguments {
             )
         }
         try self.checkCopy(command)
-        if !self.image.isEmpty, !Self.isImage(self.image) {
+        if !self.image.isEmpty, !self.image.isImageReference {
             throw CommandError("invalid image name \"\(self.image)\": invalid reference format")
         }
         guard hasTargets else { throw CommandError("NAME or filename is required for debug") }
         guard ["Always", "IfNotPresent", "Never", ""].contains(self.imagePullPolicy) else {
             throw CommandError("invalid image pull policy: \(self.imagePullPolicy)")
         }
-        for (name, image) in try self.images where !Self.isImage(image) {
+        for (name, image) in try self.images where !image.isImageReference {
             throw CommandError("invalid image name \"\(image)\" for container \"\(name)\": invalid reference format")
         }
         if !self.target.isEmpty {
@@ -121,15 +120,5 @@ struct DebugOptions: ParsableArguments {
             }
             return (String(item[..<mark]), String(item[item.index(after: mark)...]))
         }
-    }
-
-    static func isImage(_ text: String) -> Bool {
-        let label = "[a-zA-Z0-9](?:[a-zA-Z0-9-]*[a-zA-Z0-9])?"
-        let domain = "(?:\(label)(?:\\.\(label))*|\\[[a-fA-F0-9:]+\\])(?::[0-9]+)?"
-        let part = "[a-z0-9]+(?:(?:\\.|_|__|-+)[a-z0-9]+)*"
-        let tag = "[A-Za-z0-9_][A-Za-z0-9_.-]{0,127}"
-        let digest = "[A-Za-z][A-Za-z0-9]*(?:[-_+.][A-Za-z][A-Za-z0-9]*)*:[0-9a-fA-F]{32,}"
-        let pattern = "^(?:\(domain)/)?\(part)(?:/\(part))*(?::\(tag))?(?:@\(digest))?$"
-        return (try? LinearRegex(pattern))?.isFound(in: text) == true
     }
 }

@@ -1,3 +1,4 @@
+internal import CEL
 internal import ClientSession
 internal import Core
 internal import KubernetesAPI
@@ -12,6 +13,17 @@ extension String {
     /// Reads `cpu=1,memory=1Gi`. The amounts are checked later, with the object that has them.
     func amounts(of flag: String) throws -> [String: Resource.Quantity] {
         try self.parts(",").pairs(of: flag).mapValues { Resource.Quantity(string: $0) }
+    }
+
+    /// True if it has the form of an image's name, with or without a registry, a tag and a digest.
+    var isImageReference: Bool {
+        let label = "[a-zA-Z0-9](?:[a-zA-Z0-9-]*[a-zA-Z0-9])?"
+        let domain = "(?:\(label)(?:\\.\(label))*|\\[[a-fA-F0-9:]+\\])(?::[0-9]+)?"
+        let part = "[a-z0-9]+(?:(?:\\.|_|__|-+)[a-z0-9]+)*"
+        let tag = "[A-Za-z0-9_][A-Za-z0-9_.-]{0,127}"
+        let digest = "[A-Za-z][A-Za-z0-9]*(?:[-_+.][A-Za-z][A-Za-z0-9]*)*:[0-9a-fA-F]{32,}"
+        let pattern = "^(?:\(domain)/)?\(part)(?:/\(part))*(?::\(tag))?(?:@\(digest))?$"
+        return (try? LinearRegex(pattern))?.isFound(in: self) == true
     }
 }
 
