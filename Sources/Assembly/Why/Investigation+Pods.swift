@@ -103,6 +103,7 @@ extension Investigation {
             )
             return failure.map { Cause(pod, .setupFails, message: "its sandbox cannot be set up", details: [$0]) }
         }
+        if let cause = await self.deniedCertificate(of: pod) { return cause }
         for name in pod.claimNames where failure.contains("not bound") {
             guard let claim = await self.evidence.object(CoreV1.PersistentVolumeClaim.self, name, in: pod.namespace),
                 claim.status.phase == .pending

@@ -1,4 +1,5 @@
 internal import ClientSession
+internal import Core
 internal import Documents
 internal import KubernetesAPI
 internal import KubernetesClient
@@ -64,7 +65,8 @@ extension Investigation {
         // Devices that are asked for as extended resources have no claim yet.
         let verdict = pod.schedulerVerdict
         guard verdict.contains(Self.deviceShortage) else { return nil }
-        return Cause(pod, .noFreeDevices, message: "no node has enough free devices for it", details: [verdict])
+        let message = await "no node has enough free devices for it" + self.taintHint()
+        return Cause(pod, .noFreeDevices, message: message, details: [verdict])
     }
 
     /// Returns the cause if a ResourceClaim cannot be allocated. One that only waits for its first pod has none.
@@ -94,6 +96,31 @@ extension Investigation {
         let message =
             "no node has enough free devices for the claims of its pod; compare their selectors and counts with "
             + "`\(ClientProgram.name) get resourceslices -o yaml`"
-        return Cause(claim, .noFreeDevices, message: message, details: [verdict])
+        return Cause(claim, .noFreeDevices, message: await message + self.taintHint(), details: [verdict])
+    }
+
+    /// Returns a sentence that names the objects whose taints keep claims away from devices; empty if there are none.
+    private func taintHint() async -> String {
+        func repels(_ taint: ResourceV1.DeviceTaint?) -> Bool {
+            taint?.effect == .noSchedule || taint?.effect == .noExecute
+        }
+        let slices = await self.servedObjects("resourceslices").map { ResourceV1.ResourceSlice(viewing: $0.json) }
+        let rules = await self.servedObjects("devicetaintrules").map { ResourceV1.DeviceTaintRule(viewing: $0.json) }
+        let tainting = rules.filter { rule in
+            slices.lazy.map(\.spec).contains { slice in
+                slice.devices.contains {
+                    repels(rule.taint(driver: slice.driver, pool: slice.pool.name, device: $0.name))
+                }
+            }
+        }
+        let tainted = slices.filter { $0.spec.devices.flatMap(\.taints).contains(where: repels) }
+        let titles = tainting.map { Manifest($0).shortTitle } + tainted.map { Manifest($0).shortTitle }
+        return titles.isEmpty ? "" : ". The cause may be the device taints of \(titles.abridged)"
+    }
+
+    /// Returns the objects of a type that a cluster need not have, and whose absence is therefore no gap.
+    private func servedObjects(_ type: String) async -> [Manifest] {
+        guard self.evidence.resource(named: type) != nil else { return [] }
+        return await self.evidence.list(type) ?? []
     }
 }

@@ -46,6 +46,7 @@ struct Investigation {
         case "horizontalpodautoscaler.autoscaling": return await self.autoscaler(object)
         case "poddisruptionbudget.policy": return await self.budget(object)
         case "resourceclaim.resource.k8s.io": return await self.resourceClaim(object)
+        case "podcertificaterequest.certificates.k8s.io": return await self.certificateRequest(object)
         case "node": return Self.node(CoreV1.Node(viewing: object.json))
         case "namespace":
             return Self.chain(
