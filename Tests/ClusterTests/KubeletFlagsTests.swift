@@ -60,6 +60,18 @@ struct KubeletFlagsTests {
         return try (read?.document ?? flags).checked().kubelet.configuration()
     }
 
+    @Test func withoutItsGateMemoryQoSIsRefusedButForTheFormerDefault() throws {
+        func settings(_ line: String, isOn: Bool) throws -> Kubelet.Configuration {
+            let file = "apiVersion: kubelet.config.k8s.io/v1beta1\nkind: KubeletConfiguration\n\(line)"
+            return try Self.settings(["--feature-gates", "MemoryQoS=\(isOn)"], file: file)
+        }
+        for line in ["memoryThrottlingFactor: 0.8", "memoryReservationPolicy: TieredReservation"] {
+            _ = try settings(line, isOn: true)
+            #expect(throws: (any Error).self) { try settings(line, isOn: false) }
+        }
+        #expect(try settings("memoryThrottlingFactor: 0.9", isOn: false).memoryThrottlingFactor == nil)
+    }
+
     @Test func givenDiskThresholdsAreOfTheWholeDisk() throws {
         #expect(try Self.settings([]).imageCapacityMax == 200 << 30)
         #expect(try Self.settings(["--image-gc-high-threshold", "85"]).imageCapacityMax == nil)

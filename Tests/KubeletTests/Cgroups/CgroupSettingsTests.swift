@@ -145,10 +145,13 @@ struct CgroupSettingsTests {
     @Test func othersAreHeldToWhatIsReservedForThem() {
         let amounts = ["cpu": amount("500m"), "memory": amount("1Gi"), "pid": amount("1000")]
         #expect(
-            CgroupSettings.reserved(amounts, compressible: false)
+            CgroupSettings.reserved(amounts, compressible: false, features: FeatureGates())
                 == CgroupSettings(cpuShares: 512, memoryBytes: 1 << 30, memoryMinBytes: 1 << 30, processes: 1000)
         )
-        #expect(CgroupSettings.reserved(amounts, compressible: true) == CgroupSettings(cpuShares: 512))
+        let off = FeatureGates(without: [.memoryQoS])
+        #expect(CgroupSettings.reserved(amounts, compressible: false, features: off).memoryMinBytes == nil)
+        let compressible = CgroupSettings.reserved(amounts, compressible: true, features: FeatureGates())
+        #expect(compressible == CgroupSettings(cpuShares: 512))
     }
 
     @Test func settingsAreFilesOfEitherVersion() {

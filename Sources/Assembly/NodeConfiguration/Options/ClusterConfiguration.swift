@@ -1,4 +1,6 @@
+internal import Kubelet
 internal import KubernetesAPI
+internal import Linux
 internal import Reporting
 package import Settings
 
@@ -203,8 +205,23 @@ package struct ClusterConfiguration: Sendable {
     /// Sentences about the settings that have no effect.
     package var notes: [String] {
         let gates = self.settings[\.$featureGates]?.withoutEffect ?? []
-        return self.saved.notes + self.fileNotes
+        return self.saved.notes + self.fileNotes + self.cgroupNotes
             + gates.map { "The feature gate \($0) has no effect in Martlet." }
+    }
+
+    /// One sentence for each setting of memory QoS that this machine's cgroups cannot follow.
+    private var cgroupNotes: [String] {
+        var settings: [SettingDescriptor] = []
+        if self.settings[\.kubelet.$memoryThrottlingFactor] != nil {
+            settings.append(NodeSettings.descriptor(\.kubelet.$memoryThrottlingFactor))
+        }
+        if self.settings[\.kubelet.$memoryReservationPolicy] == .tiered {
+            settings.append(NodeSettings.descriptor(\.kubelet.$memoryReservationPolicy))
+        }
+        guard !settings.isEmpty, (try? CgroupLayout(LinuxSystemCalls().mountTable()))?.isUnified == false else {
+            return []
+        }
+        return settings.map { "\($0.key) has no effect, because this machine has cgroup v1." }
     }
 
     /// One sentence for each key of the configuration file that has no effect, or has been removed.

@@ -170,6 +170,20 @@ extension KubeletSection {
         }
     }
 
+    private func applyMemoryQoS(to configuration: inout Kubelet.Configuration) throws {
+        guard self.featureGates.has(.memoryQoS) else {
+            let problem = "needs the feature gate MemoryQoS, which is off: unset it, or switch the gate on"
+            if self.memoryReservationPolicy != .none { throw self.$memoryReservationPolicy.error("\(problem)") }
+            // Kubernetes lets its former default pass, since many files have it.
+            if let factor = self.memoryThrottlingFactor, factor != 0.9 {
+                throw self.$memoryThrottlingFactor.error("\(problem)")
+            }
+            return
+        }
+        configuration.memoryThrottlingFactor = self.memoryThrottlingFactor
+        configuration.memoryReservation = self.memoryReservationPolicy
+    }
+
     private func applyResources(to configuration: inout Kubelet.Configuration) throws {
         if self.failCgroupV1, !CgroupLayout(try LinuxSystemCalls().mountTable()).isUnified {
             throw self.$failCgroupV1.error("is set, and this machine has cgroup v1: set it to false")
@@ -181,8 +195,7 @@ extension KubeletSection {
         configuration.enforcesCPULimits = self.cpuCFSQuota
         configuration.killsSingleProcessForMemory = self.singleProcessOOMKill
         configuration.swapBehavior = self.memorySwap.swapBehavior
-        configuration.memoryThrottlingFactor = self.memoryThrottlingFactor
-        configuration.memoryReservation = self.memoryReservationPolicy
+        try self.applyMemoryQoS(to: &configuration)
         configuration.nodeEnforcement = self.enforcement
         configuration.kubeReserved = self.kubeReserved
         configuration.systemReserved = self.systemReserved

@@ -26,12 +26,12 @@ extension CgroupSettings {
     }
 
     /// Returns the settings that limit a reserved cgroup to its reservation. With `compressible`, only CPU is set.
-    static func reserved(_ amounts: [String: Quantity], compressible: Bool) -> CgroupSettings {
+    static func reserved(_ amounts: [String: Quantity], compressible: Bool, features: FeatureGates) -> CgroupSettings {
         var settings = CgroupSettings()
         settings.cpuShares = amounts["cpu"].map { ContainerResources.shares(milliCPU: $0.milliValue) }
         guard !compressible else { return settings }
         settings.memoryBytes = amounts["memory"]?.value
-        settings.memoryMinBytes = settings.memoryBytes
+        if features.has(.memoryQoS) { settings.memoryMinBytes = settings.memoryBytes }
         settings.processes = amounts["pid"]?.value
         return settings
     }

@@ -43,8 +43,9 @@ struct NodeEnforcer: Sendable {
         for (name, path, amounts, whole, compressible) in groups {
             let isWhole = configuration.nodeEnforcement.contains(whole)
             guard isWhole || configuration.nodeEnforcement.contains(compressible) else { continue }
+            let settings = CgroupSettings.reserved(amounts, compressible: !isWhole, features: configuration.features)
             do {
-                try await self.cgroups.hold(path, to: .reserved(amounts, compressible: !isWhole))
+                try await self.cgroups.hold(path, to: settings)
             } catch {
                 let message = "Failed to enforce \(name) Cgroup Limits on \"\(path)\": \(error)"
                 self.fail(message)

@@ -32,6 +32,8 @@ package enum Feature: String, CaseIterable, Sendable {
     case matchLabelKeysInPodTopologySpreadSelectorMerge = "MatchLabelKeysInPodTopologySpreadSelectorMerge"
     /// Rolling updates of StatefulSets that replace several pods at a time (KEP-961).
     case maxUnavailableStatefulSet = "MaxUnavailableStatefulSet"
+    /// The protection and throttling of memory on cgroup v2 (KEP-2570).
+    case memoryQoS = "MemoryQoS"
     /// Certificates for pods: PodCertificateRequests, and the `podCertificate` source of projected volumes (KEP-4317).
     case podCertificateRequest = "PodCertificateRequest"
     /// Requests and limits for a pod as a whole (KEP-2837).
