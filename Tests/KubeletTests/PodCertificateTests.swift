@@ -10,7 +10,10 @@ struct PodCertificateTests {
     private struct Life {
         var now = Instant(nanosecondsSinceEpoch: 0)
         var certificate = PodCertificate(
-            CoreV1.PodCertificateProjection { $0.signerName = "example.com/s" },
+            CoreV1.PodCertificateProjection {
+                $0.signerName = "example.com/s"
+                $0.credentialBundlePath = "bundle"
+            },
             now: Instant(nanosecondsSinceEpoch: 0)
         )
 
@@ -58,16 +61,16 @@ struct PodCertificateTests {
         var life = Life()
         let first = try life.request()
         life.read("Issued")
-        #expect(try life.certificate.credential() == .init(key: first, chain: Self.chain))
+        #expect(try life.certificate.files().map(\.text) == [first + Self.chain])
         let pause = try life.wait()
         #expect(pause > .seconds(1859) && pause <= .seconds(1860))
         let second = try life.request()
         life.read(nil)
         life.certificate.didFail(OperationError("connection refused"), now: life.now)
-        #expect(try life.certificate.credential().key == first)
+        #expect(try life.certificate.files().map(\.text) == [first + Self.chain])
         #expect(!life.certificate.awaitsFirst)
         life.read("Issued")
-        #expect(try life.certificate.credential().key == second)
+        #expect(try life.certificate.files().map(\.text) == [second + Self.chain])
     }
 
     @Test func aSilentSignerIsNamedAndAskedAgainOnceTheRequestIsGone() throws {
@@ -75,7 +78,7 @@ struct PodCertificateTests {
         try life.request()
         life.read(nil)
         #expect(life.step == nil && life.certificate.awaitsFirst)
-        let error = #expect(throws: OperationError.self) { try life.certificate.credential() }
+        let error = #expect(throws: OperationError.self) { try life.certificate.files() }
         #expect(error?.description.contains(#"the signer "example.com/s" has not answered"#) == true)
         #expect(life.certificate.didRead(nil, jitter: .zero, now: life.now, wall: life.wall) == nil)
         try life.wait()
@@ -90,7 +93,7 @@ struct PodCertificateTests {
         #expect(event == .warning(answer, #"PodCertificateRequest ns/req-1 \#(words), reason="Policy", message="""#))
         #expect(life.certificate.dueAt(now: life.now, wall: life.wall) == nil)
         #expect(life.certificate.metricState(wall: life.wall) == state)
-        #expect(throws: OperationError.self) { try life.certificate.credential() }
+        #expect(throws: OperationError.self) { try life.certificate.files() }
     }
 
     @Test func aLateRenewalIsReportedOnce() throws {
@@ -106,6 +109,19 @@ struct PodCertificateTests {
             #expect(events.map(\.reason) == reasons)
             #expect(life.certificate.metricState(wall: wall) == state)
         }
+    }
+
+    @Test func theCertificateOfAnEarlierKubeletExpiresToo() throws {
+        var life = Life()
+        let kept = try CertificateAuthority(commonName: "c", now: life.wall, validity: .seconds(3600))
+        let text = kept.privateKeyPEM + "\n" + kept.certificatePEM
+        life.certificate = PodCertificate(life.certificate.projection, keptPEM: text, now: life.now)
+        let events = [3500, 3700, 3800].map { life.certificate.takeWarnings(wall: life.wall + .seconds($0)) }
+        #expect(events.map { $0.map(\.reason) } == [[], ["CertificateExpired"], []])
+        life.now = life.now + .seconds(3800)
+        try life.request()
+        life.read("Issued")
+        #expect(life.certificate.metricState(wall: life.wall) == "fresh")
     }
 
     @Test func aClockThatIsFarAheadCausesNoFloodOfRequests() throws {

@@ -9,8 +9,6 @@ internal import Synchronization
 extension PodOperation {
     /// The time that a mount waits for signers, so that a prompt one causes no `FailedMount` event.
     private static let signerTimeout = Duration.seconds(5)
-    /// The most certificates of one pod. The kubelet makes their keys outside the pod's cgroup.
-    private static let certificatesMax = 32
     /// The longest time between two reports of a certificate that a mounted volume cannot get.
     private static let reportInterval = Duration.seconds(120)
 
@@ -46,10 +44,15 @@ extension PodOperation {
 
     /// Takes the steps that are due for a volume's certificates, and returns their states.
     private func certificates(of volume: CoreV1.Volume) async throws -> [PodCertificate] {
-        guard !Self.certificateSources(of: volume).isEmpty else { return [] }
+        let sources = try self.limitedSources(of: volume, named: "podCertificate", \.podCertificate)
+        guard !sources.isEmpty else { return [] }
         let clock = self.context.clock
         // A volume has one mount at a time, so nobody else changes these meanwhile.
-        var certificates = try self.shared.certificates.withLock { $0[volume.name] } ?? self.newCertificates(of: volume)
+        var certificates = self.shared.certificates.withLock { $0[volume.name] } ?? []
+        for source in sources.dropFirst(certificates.count) {
+            let kept = await self.read(source.paths, in: volume) ?? []
+            certificates.append(PodCertificate(source, keptPEM: kept.map(\.text).joined(), now: clock.steady()))
+        }
         var deadline: Instant?
         while true {
             for index in certificates.indices where self.isWanted() { await self.advance(&certificates[index]) }
@@ -63,18 +66,6 @@ extension PodOperation {
         }
     }
 
-    private func newCertificates(of volume: CoreV1.Volume) throws -> [PodCertificate] {
-        let count = self.pod.spec.volumes.flatMap(Self.certificateSources).count
-        guard count <= Self.certificatesMax else {
-            throw OperationError("the pod has \(count) podCertificate sources, and may have \(Self.certificatesMax)")
-        }
-        return Self.certificateSources(of: volume).map { PodCertificate($0, now: self.context.clock.steady()) }
-    }
-
-    private static func certificateSources(of volume: CoreV1.Volume) -> [CoreV1.PodCertificateProjection] {
-        volume.volumeSource.projected?.sources.compactMap(\.podCertificate) ?? []
-    }
-
     private func advance(_ certificate: inout PodCertificate) async {
         let clock = self.context.clock
         var events = certificate.takeWarnings(wall: clock.now())
@@ -83,7 +74,10 @@ extension PodOperation {
         do {
             switch step {
             case .request:
-                let name = try await self.request(&certificate)
+                let projection = certificate.projection
+                if certificate.nextKey == nil { certificate.nextKey = try await self.makeKey(projection) }
+                guard let key = certificate.nextKey else { return }
+                let name = try await self.tools.cluster.requestCertificate(for: self.pod, projection, key.request)
                 certificate.didRequest(name: name, now: clock.steady())
             case .read(let name):
                 let found = try await self.tools.cluster.certificateRequest(name, of: self.pod)
@@ -98,17 +92,17 @@ extension PodOperation {
         }
     }
 
-    /// Creates a PodCertificateRequest, and returns its name.
-    private func request(_ certificate: inout PodCertificate) async throws -> String {
-        let key = if let key = certificate.nextKey { key } else { try await self.makeKey(certificate.projection) }
-        certificate.nextKey = key
-        return try await self.tools.cluster.requestCertificate(for: self.pod, certificate.projection, key.request)
-    }
-
-    private func makeKey(_ projection: CoreV1.PodCertificateProjection) async throws -> PodKey {
+    /// Makes a key when its turn has come; nil if the pod is to be stopped by then.
+    private func makeKey(_ projection: CoreV1.PodCertificateProjection) async throws -> PodKey? {
         guard let kind = PodKey.Kind(rawValue: projection.keyType) else {
             throw OperationError("unknown key type \"\(projection.keyType)\"")
         }
-        return try await self.tools.keyLock.with(kind.rawValue) { try await FileThreads.run { try PodKey(kind) } }
+        // A pod has only one key in the node's queue, so that other pods do not wait for all of its keys.
+        return try await self.tools.keyLock.with(self.paths.root) {
+            guard self.isWanted() else { return nil }
+            return try await self.tools.keyLock.with(kind.rawValue) {
+                self.isWanted() ? try await FileThreads.run { try PodKey(kind) } : nil
+            }
+        }
     }
 }

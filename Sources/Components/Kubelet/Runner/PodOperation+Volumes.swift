@@ -16,6 +16,8 @@ extension PodOperation {
     private static let republishInterval = Duration.seconds(60)
     /// The time that a mount waits for the report of the node's status.
     private static let reportTimeout = Duration.seconds(15)
+    /// The most certificates of one pod, and the most trust bundles. Their work is done outside the pod's cgroup.
+    private static let sourcesMax = 32
 
     /// True if none of the pod's containers has run yet.
     private var isFirst: Bool { self.snapshot.observation.sandboxes.isEmpty }
@@ -108,6 +110,7 @@ extension PodOperation {
     /// Writes a configMap, secret, downwardAPI or projected volume.
     /// - Returns: the time at which it must be refreshed, if any.
     private func mountObjects(_ volume: CoreV1.Volume) async throws -> Instant? {
+        let bundles = try self.limitedSources(of: volume, named: "clusterTrustBundle", \.clusterTrustBundle)
         let certificates = try await self.certificateFiles(of: volume)
         let references = try await self.references(ReferencedObjects.volumes([volume]), withServices: false)
         var builder = PayloadBuilder(fields: self.fields, references: references)
@@ -117,8 +120,8 @@ extension PodOperation {
         }
         builder.certificateFiles = certificates.files
         var refreshes = builder.tokens.values.map(\.refreshAt) + certificates.refreshes
-        if sources.contains(where: { $0.clusterTrustBundle != nil }) {
-            builder.trustBundles = try await self.tools.cluster.trustBundles()
+        if !bundles.isEmpty {
+            builder.trustBundles = try await self.tools.trustBundles.current(list: self.tools.cluster.trustBundles)
             refreshes.append(self.context.clock.steady() + Self.republishInterval)
         }
         let mounter = self.mounter
@@ -131,6 +134,24 @@ extension PodOperation {
             try await self.remember(mounted, as: volume.name)
         }
         return refreshes.min()
+    }
+
+    /// Returns a projected volume's sources of one kind.
+    /// - Throws: if it has any, and the pod has too many of them.
+    func limitedSources<Source>(
+        of volume: CoreV1.Volume,
+        named name: String,
+        _ kind: (CoreV1.VolumeProjection) -> Source?
+    ) throws(OperationError) -> [Source] {
+        func sources(of volume: CoreV1.Volume) -> [Source] {
+            volume.volumeSource.projected?.sources.compactMap(kind) ?? []
+        }
+        let own = sources(of: volume)
+        let count = own.isEmpty ? 0 : self.pod.spec.volumes.flatMap(sources).count
+        guard count <= Self.sourcesMax else {
+            throw OperationError("the pod has \(count) \(name) sources, and may have \(Self.sourcesMax)")
+        }
+        return own
     }
 
     private func mountInline(_ volume: CoreV1.Volume) async throws -> Mounting {

@@ -20,6 +20,7 @@ final class PodTools: Sendable {
     let volumeLock = KeyedLock()
     /// Lets one key of each type be made at a time, so that pods cannot fill all processors with making RSA keys.
     let keyLock = KeyedLock()
+    let trustBundles = TrustBundles()
     /// Signalled to have the node's status reported at once.
     let statusWakeup = WakeupSignal()
 

@@ -20,7 +20,7 @@ struct PayloadBuilder {
     let references: ReferencedObjects
     /// The tokens, by their projections. Several volumes may have different tokens under the same path.
     var tokens: [CoreV1.ServiceAccountTokenProjection: Token] = [:]
-    var trustBundles: [CertificatesV1.ClusterTrustBundle] = []
+    var trustBundles: [TrustBundles.Bundle] = []
     /// The keys and certificates of one volume, by their paths.
     var certificateFiles: TextMap<String> = [:]
 

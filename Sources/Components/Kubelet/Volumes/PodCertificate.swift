@@ -8,12 +8,6 @@ internal import KubernetesAPI
 ///
 /// Transitions: no request → pending → issued, and at the time of renewal again → no request. A denial is final.
 struct PodCertificate: Sendable {
-    /// A private key and its certificate chain, as PEM text.
-    struct Credential: Hashable, Sendable {
-        var key: String
-        var chain: String
-    }
-
     /// A call to the API server.
     enum Step: Equatable {
         /// Creates a PodCertificateRequest.
@@ -23,12 +17,11 @@ struct PodCertificate: Sendable {
     }
 
     private struct Issued {
-        var credential: Credential
-        /// The times are those of the wall clock.
+        /// The private key and its certificate chain, as PEM text.
+        var key: String
+        var chain: String
+        /// The time of the renewal, by the wall clock.
         var renewAt: Instant
-        var expiresAt: Instant
-        /// The warnings that have been given about this certificate.
-        var warnings: Set<PodEvent> = []
     }
 
     /// The longest random delay of a renewal, so that pods that began together do not all ask together again.
@@ -40,6 +33,10 @@ struct PodCertificate: Sendable {
     var nextKey: PodKey?
     private var pendingName: String?
     private var issued: Issued?
+    /// The end of the certificate in the volume by the wall clock, even if an earlier kubelet has put it there.
+    private var expiresAt: Instant?
+    /// The warnings that have been given about that certificate.
+    private var warnings: Set<PodEvent> = []
     private var rejection: (state: String, error: OperationError)?
     /// The error of the last call, if it failed.
     private var failure: String?
@@ -47,8 +44,10 @@ struct PodCertificate: Sendable {
     /// The steady time before which no call is made.
     private var pausedUntil: Instant
 
-    init(_ projection: CoreV1.PodCertificateProjection, now: Instant) {
+    /// - Parameter keptPEM: the text of the files that an earlier kubelet has left in the volume.
+    init(_ projection: CoreV1.PodCertificateProjection, keptPEM: String = "", now: Instant) {
         self.projection = projection
+        self.expiresAt = try? X509Certificate(pem: keptPEM).notAfter
         self.pausedUntil = now
     }
 
@@ -67,23 +66,19 @@ struct PodCertificate: Sendable {
         return self.pendingName.map(Step.read) ?? .request
     }
 
-    /// Returns the key and its certificate, which stays in use until the next one comes, even if it has expired.
+    /// Returns the files of the key and its certificate, which stay until the next one comes, even if it has expired.
     /// - Throws: an error that says why there is none.
-    func credential() throws(OperationError) -> Credential {
-        if let rejection = self.rejection { throw rejection.error }
-        if let issued = self.issued { return issued.credential }
-        let signer = GoSyntax.quoted(self.projection.signerName)
-        let silence = "the signer \(signer) has not answered its PodCertificateRequest; check that this signer runs"
-        throw OperationError("credential bundle is not issued yet: \(self.failure ?? silence)")
-    }
-
-    /// Returns the files that hold the `credential()`.
     func files() throws(OperationError) -> [(path: String, text: String)] {
-        let credential = try self.credential()
+        if let rejection = self.rejection { throw rejection.error }
+        guard let issued = self.issued else {
+            let signer = GoSyntax.quoted(self.projection.signerName)
+            let silence = "the signer \(signer) has not answered its PodCertificateRequest; check that this signer runs"
+            throw OperationError("credential bundle is not issued yet: \(self.failure ?? silence)")
+        }
         let files = [
-            (path: self.projection.credentialBundlePath, text: credential.key + credential.chain),
-            (path: self.projection.keyPath, text: credential.key),
-            (path: self.projection.certificateChainPath, text: credential.chain),
+            (path: self.projection.credentialBundlePath, text: issued.key + issued.chain),
+            (path: self.projection.keyPath, text: issued.key),
+            (path: self.projection.certificateChainPath, text: issued.chain),
         ]
         return files.filter { !$0.path.isEmpty }
     }
@@ -91,8 +86,8 @@ struct PodCertificate: Sendable {
     /// The label `state` of the metric `kubelet_podcertificate_states`.
     func metricState(wall: Instant) -> String {
         if let rejection = self.rejection { return rejection.state }
+        if let end = self.expiresAt, wall > end { return "expired" }
         guard let issued = self.issued else { return "not_yet_issued" }
-        if wall > issued.expiresAt { return "expired" }
         return wall > issued.renewAt + Self.overdueDelay ? "overdue_for_refresh" : "fresh"
     }
 
@@ -125,8 +120,9 @@ struct PodCertificate: Sendable {
         // The text between the blocks is dropped, since not every program can skip it.
         let chain = PEMBlock.all(in: status.certificateChain).map(\.text).joined()
         let renewAt = (status.beginRefreshAt?.instant ?? wall) + jitter
-        let credential = Credential(key: key.pem, chain: chain)
-        self.issued = Issued(credential: credential, renewAt: renewAt, expiresAt: status.notAfter?.instant ?? wall)
+        self.issued = Issued(key: key.pem, chain: chain, renewAt: renewAt)
+        self.expiresAt = status.notAfter?.instant ?? wall
+        self.warnings = []
         // If this node's clock is far ahead, every certificate is due at once, and the pauses must go on growing.
         if renewAt > wall { self.backoff.reset() }
         return nil
@@ -134,14 +130,15 @@ struct PodCertificate: Sendable {
 
     /// Returns the events about a renewal that is late, each once for a certificate.
     mutating func takeWarnings(wall: Instant) -> [PodEvent] {
-        guard let issued = self.issued, self.rejection == nil else { return [] }
+        guard self.rejection == nil else { return [] }
         var events: [PodEvent] = []
-        if wall > issued.renewAt + Self.overdueDelay {
+        if let issued = self.issued, wall > issued.renewAt + Self.overdueDelay {
             events.append(.warning("CertificateOverdueForRefresh", "PodCertificate refresh overdue"))
         }
-        if wall > issued.expiresAt { events.append(.warning("CertificateExpired", "PodCertificate expired")) }
-        self.issued?.warnings.formUnion(events)
-        return events.filter { !issued.warnings.contains($0) }
+        if let end = self.expiresAt, wall > end {
+            events.append(.warning("CertificateExpired", "PodCertificate expired"))
+        }
+        return events.filter { self.warnings.insert($0).inserted }
     }
 
     private mutating func pause(now: Instant) {
@@ -161,9 +158,4 @@ struct PodCertificate: Sendable {
         let verb = answer == .denied ? "was denied" : "failed"
         return .warning(answer.rawValue, "PodCertificateRequest \(name) \(verb), \(reason), \(message)")
     }
-}
-
-extension CoreV1.PodCertificateProjection {
-    /// The paths of the files within their volume.
-    var paths: [String] { [self.credentialBundlePath, self.keyPath, self.certificateChainPath].filter { !$0.isEmpty } }
 }
