@@ -464,10 +464,11 @@ let package = Package(
             .assembly,
             "Diagnostics",
             [
-                "Core", "Documents", "KubernetesAPI", "DNSMessages", "VolumeCopies", "Linux", "Blocking", "StateFiles",
-                "Signals", "Identity", "Transport", "RPC", "Archives", "Store", "KubernetesClient", "APIServer",
-                "Controllers", "Runtime", "Proxy", "LocalVolumes", "Reporting", "Supervision", "DesiredObjects",
-                "NodeState", "NodeConfiguration", "Node", "ClusterPKI", "HighAvailability", "Lifecycle", nio, logging,
+                "Core", "Documents", "Settings", "KubernetesAPI", "DNSMessages", "VolumeCopies", "Linux", "Blocking",
+                "StateFiles", "Signals", "Identity", "Transport", "RPC", "Archives", "Store", "KubernetesClient",
+                "APIServer", "Controllers", "Runtime", "Proxy", "LocalVolumes", "Reporting", "Supervision",
+                "DesiredObjects", "NodeState", "NodeConfiguration", "Node", "ClusterPKI", "HighAvailability",
+                "Lifecycle", nio, logging,
             ]
         ),
         library(.assembly, "Machines", ["CCrash", "Core", "Linux", "Reporting", "Supervision"]),

@@ -87,6 +87,11 @@ extension AnySetting {
         let text = item ?? self.descriptor.form.text(of: self.json)
         let isPlain = !text.isEmpty && !text.utf8.contains { $0 <= 0x20 || $0 == 0x7F }
         let value = (isPlain ? text : JSONValue.string(text).text).prefix(200)
+        if self.entry?.origin == .saved, self.descriptor.traits.contains(.file), reason.settings.isEmpty {
+            // To forget the setting would drop all that the file configures, such as the cluster's policies.
+            let remedy = "Repair the file, or put it back: it is needed as long as \(self.descriptor.key) is set."
+            return "\(self.flag) \(value) \(reason.withFlags)\n\(remedy)"
+        }
         let involved: [any AnySetting] = [self] + reason.settings
         // A default is wrong only because of another setting, which then gives the place.
         guard let place = involved.compactMap(\.entry).first?.origin.place else {

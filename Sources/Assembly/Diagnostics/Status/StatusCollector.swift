@@ -15,6 +15,7 @@ internal import NodeConfiguration
 internal import NodeState
 internal import Reporting
 internal import Runtime
+internal import Settings
 internal import StateFiles
 internal import Store
 internal import Supervision
@@ -41,6 +42,8 @@ struct StatusCollector: Sendable {
         async let blockers = StartBlockers(options: self.options, logger: self.node.logger).findings(
             isRunning: isRunning
         )
+        // For a stopped node, the preflight checks include the settings.
+        async let ofSettings = isRunning ? self.settingFindings() : []
         async let hungDirectory = self.hungDirectory()
         async let ofComponents = isRunning ? self.askedFindings() : []
         status.host = await HostFacts.settled(self.options, isRunning: isRunning)
@@ -67,7 +70,7 @@ struct StatusCollector: Sendable {
             + ImageArchives(directory: self.node.layout.images).findings + self.node.layout.damagedFiles
         let reported = FindingRecord.Topic.running.flatMap { FindingRecord(self.node.layout, $0).findings }
         let ofFiles = isRunning ? self.options.components.flatMap { $0.findings(self.options) } : []
-        let startErrors = await preflight + blockers
+        let startErrors = await preflight + blockers + ofSettings
         // The remedy of a blocker ends with a start, which by itself would only fail again.
         let hasRemedy = await !blockers.isEmpty
         let findings = status.findings(including: await ofComponents.compactMap(\.self).flatMap(\.self) + ofFiles)
@@ -76,6 +79,22 @@ struct StatusCollector: Sendable {
         let isUnchecked = await ofComponents.contains(nil) || status.checks == nil
         if status.attention.isEmpty, isUnchecked { status.attention = [Self.unchecked] }
         return status
+    }
+
+    /// Reads the files that the settings name, as a start does. A node that runs goes on with their last valid
+    /// contents, so that a mistake in one would otherwise show only as an outage.
+    private func settingFindings() async -> [Finding] {
+        let what = "the node would not start again, nor recover from a crash"
+        do {
+            let problems = try await withTimeLimit(StatusChecks.timeout) { [options] in
+                try await abandonable { options.componentProblems().texts }
+            }
+            return problems.map {
+                Finding(.settingUnusable, what, cause: $0, remedy: "fix that before the node is stopped or restarted")
+            }
+        } catch {
+            return [Finding(.checkFailed, "the files that the settings name cannot be checked", cause: "\(error)")]
+        }
     }
 
     /// - Returns: nil if the API or the node is not ready, since the checks would then only show the effects of that.

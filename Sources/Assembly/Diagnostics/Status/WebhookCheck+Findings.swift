@@ -7,21 +7,26 @@ extension [WebhookCheck] {
     var findings: [Finding] {
         self.compactMap(\.failure).distinct.flatMap { failure in
             let failing = self.filter { $0.failure == failure }
-            let admission = failing.filter { $0.configuration != nil }
+            let ofFiles = failing.filter(\.isFromFile)
+            let ofAPI = failing.filter { $0.configuration != nil && !$0.isFromFile }
             let conversion = failing.filter { $0.configuration == nil }
-            return [admission.admissionFinding, conversion.conversionFinding].compactMap(\.self)
+            return [ofFiles.admissionFinding, ofAPI.admissionFinding, conversion.conversionFinding].compactMap(\.self)
         }
     }
 
     private var admissionFinding: Finding? {
         guard let first else { return nil }
-        let deletion = "kubectl delete " + self.compactMap(\.configuration).distinct.joined(separator: " ")
+        let configurations = self.compactMap(\.configuration).distinct.joined(separator: " ")
+        let removal =
+            first.isFromFile
+            ? "remove \(configurations) from its staticManifestsDir on every control plane"
+            : "run `kubectl delete \(configurations)`"
         let names = self.map(\.name).distinct
         return Finding(
             .webhookDown,
             "the API refuses the writes that need the webhook\(names.count == 1 ? "" : "s") \(names.abridged)",
             cause: first.failure,
-            remedy: "bring its server back; if its add-on is gone for good, run `\(deletion)`"
+            remedy: "bring its server back; if its add-on is gone for good, \(removal)"
         )
     }
 

@@ -66,6 +66,7 @@ package struct NodeRestore {
         let options = try ClusterOptions(record)
         if options.isMultiNode { try options.checkIsOnNetwork() }
         try Self.checkAskedSettings(configuration, own: own, against: options)
+        try Self.checkCanStart(options)
         try await RivalSearch(archive: archive, options: options, installed: installed, logger: logger).check()
         configuration.adopt(record, insteadOf: own.document)
         try configuration.assume(options.role)
@@ -171,6 +172,16 @@ package struct NodeRestore {
             let values = "\(setting.form.text(of: entry.value)), not \(setting.form.text(of: asked.value(of: setting)))"
             let text = "the backup has \(setting.flag) \(values): leave the flag out. Nothing was changed"
             throw BootstrapError(.badOption, text + configuration.settings.setting(setting).note)
+        }
+    }
+
+    /// Throws if the restored settings would be refused, as they are without the files that they name. A backup has
+    /// none of those, and the other preflight checks run only once the node has been stopped.
+    package static func checkCanStart(_ restored: ClusterOptions) throws {
+        do {
+            try Preflight(options: restored, replacesCluster: true).checkSettings()
+        } catch {
+            throw BootstrapError(.badOption, "nothing was changed, since the restored node could not start: \(error)")
         }
     }
 

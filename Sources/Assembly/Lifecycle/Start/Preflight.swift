@@ -55,7 +55,8 @@ package struct Preflight {
         try self.checkSettings()
     }
 
-    private func checkSettings() throws {
+    /// Runs the checks of the settings and their files, which do not need the node to be stopped.
+    func checkSettings() throws {
         try self.options.componentProblems().check()
         guard !self.options.isWorker else { return }
         try AdministratorFile(path: self.options.kubeconfig).checkIsReplaceable()

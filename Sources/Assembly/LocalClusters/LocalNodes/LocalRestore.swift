@@ -68,6 +68,10 @@ struct LocalRestore {
         let others = try self.volumesOfOthers(in: archive.file)
         let installed = (try? InstalledNode.options(in: node.options.dataDirectory)) ?? node.options
         let restored = try ClusterOptions(archive.record)
+        var record = installed.record
+        record.settings.remove { $0.scope.isShared && !$0.isAt("controlPlane") }
+        record.settings.merge(restored.sharedSettings)
+        try NodeRestore.checkCanStart(ClusterOptions(record))
         NodeRestore.differences(of: archive, restored, from: installed, rejoinsNodes: true).forEach(console.emit)
         let scope = RestorePlan.scope(replacesVolumes: self.request.volumes)
         console.line("This stops all nodes with their pods, and takes \(scope) back to the backup.")

@@ -93,9 +93,7 @@ extension ClusterOptions {
         problems.add(failureOf: { _ = try self.scheduler.read() })
         problems.add(failureOf: self.checkAuditLog)
         problems.add(failureOf: self.checkAPIServer)
-        problems.add(failureOf: {
-            _ = try self.apiServer.encryptionConfigFile.map(RequiredFile.encryptionKeyNames(in:))
-        })
+        problems.add(failureOf: { try self.apiServer.$encryptionConfigFile.read(EncryptionFile.validate) })
         problems.add(failureOf: { try self.externalStore?.checkFiles() })
         return problems
     }

@@ -9,7 +9,7 @@ extension Finding {
         // The node
         case stopped, startRefused, componentUnhealthy, crashed, apiUnavailable, policyUnenforced
         case certificateExpiring, credentialsInvalid, nodeDeleted, servingCertificateMissing, upgradeUnfinished
-        case operationRunning, operationUnfinished, loopStuck
+        case operationRunning, operationUnfinished, loopStuck, settingUnusable
 
         // The store
         case storeMissing, storeDamaged, storeFull, storeSuperseded, memberSilent, memberRemoved, quorumLost

@@ -51,6 +51,9 @@ package struct AdmissionConfiguration: Hashable, Sendable {
                     continue
                 }
                 self.eventLimits = try root["limits"].entries.map(EventLimit.init)
+            case let name where !AdmissionPlugins.order.contains(name):
+                let hint = Spelling.nearest(to: name, among: AdmissionPlugins.order).map { "; did you mean \($0)?" }
+                throw plugin["name"].error("admission plugin \(GoSyntax.quoted(name)) is unknown\(hint ?? "")")
             case let name:
                 guard let known = ManifestPlugin(rawValue: name) else {
                     throw plugin["name"].error("admission plugin \(GoSyntax.quoted(name)) takes no configuration")

@@ -10,17 +10,21 @@ package struct WebhookCheck: Hashable, Sendable {
     package var name: String
     /// An admission webhook's configuration, as kubectl names it: `mutatingwebhookconfiguration/NAME`.
     package var configuration: String?
+    /// True if that configuration is in a `staticManifestsDir`, where kubectl cannot delete it.
+    package var isFromFile: Bool
     /// The reason why it cannot be called; nil if it answers.
     package var failure: String?
 
-    package init(name: String, configuration: String? = nil) {
+    package init(name: String, configuration: String? = nil, isFromFile: Bool = false) {
         self.name = name
         self.configuration = configuration
+        self.isFromFile = isFromFile
     }
 
     /// Reads an element of the server's answer.
     package init(_ json: JSONValue) {
         self.init(name: json["name"]?.string ?? "", configuration: json["configuration"]?.string)
+        self.isFromFile = json["isFromFile"] == true
         // The server may be of another release, so the key keeps its name.
         self.failure = json["fault"]?.string
     }
@@ -28,7 +32,7 @@ package struct WebhookCheck: Hashable, Sendable {
     package var json: JSONValue {
         [
             "name": .string(self.name), "configuration": self.configuration.map(JSONValue.string) ?? .null,
-            "fault": self.failure.map(JSONValue.string) ?? .null,
+            "isFromFile": .bool(self.isFromFile), "fault": self.failure.map(JSONValue.string) ?? .null,
         ]
     }
 }

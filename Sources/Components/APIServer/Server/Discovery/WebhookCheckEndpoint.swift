@@ -29,15 +29,17 @@ struct WebhookCheckEndpoint: Sendable {
 
     private var admissionWebhooks: [Webhook] {
         guard let admission else { return [] }
-        let kinds = [
-            ("mutatingwebhookconfiguration", WebhookHook.all(admission.mutating.configurations.all)),
-            ("validatingwebhookconfiguration", WebhookHook.all(admission.validating.configurations.all)),
-        ]
-        return kinds.flatMap { kind, hooks in
+        func webhooks(_ kind: String, _ hooks: [WebhookHook], areFromFiles: Bool = false) -> [Webhook] {
             hooks.filter { !$0.ignoresFailures && !$0.criteria.rules.isEmpty }.map { hook in
-                (WebhookCheck(name: hook.name, configuration: "\(kind)/\(hook.configuration)"), .init(hook.client))
+                let configuration = "\(kind)webhookconfiguration/\(hook.configuration)"
+                let check = WebhookCheck(name: hook.name, configuration: configuration, isFromFile: areFromFiles)
+                return (check, .init(hook.client))
             }
         }
+        return webhooks("mutating", admission.mutating.manifests.inForce, areFromFiles: true)
+            + webhooks("mutating", WebhookHook.all(admission.mutating.configurations.all))
+            + webhooks("validating", admission.validating.manifests.inForce, areFromFiles: true)
+            + webhooks("validating", WebhookHook.all(admission.validating.configurations.all))
     }
 
     private var conversionWebhooks: [Webhook] {

@@ -77,7 +77,10 @@ final class ReloadedFile: Sendable {
     func check(_ logger: Logger, _ apply: (String) async throws -> Void) async {
         let found = Result { try self.read(self.path) }
         let now = self.clock.now()
-        let (isNew, isDue) = self.notice(found, self.clock.steady())
+        let (isNew, isDue, isReverted) = self.notice(found, self.clock.steady())
+        if isReverted {
+            logger.notice("configuration file is as it was before the error", metadata: [LogKey.path: "\(self.path)"])
+        }
         guard isNew || isDue else { return }
         do {
             let text = try found.get()
@@ -88,7 +91,7 @@ final class ReloadedFile: Sendable {
                 state.tally.successes += 1
                 state.tally.lastSuccess = now
             }
-            logger.info("configuration file reloaded", metadata: [LogKey.path: "\(self.path)"])
+            logger.notice("configuration file reloaded", metadata: [LogKey.path: "\(self.path)"])
         } catch {
             guard !Task.isCancelled else { return }
             self.state.withLock { state in
@@ -102,8 +105,10 @@ final class ReloadedFile: Sendable {
         }
     }
 
-    /// Reports whether a read result is new, or due for a retry.
-    private func notice(_ found: Result<String, any Error>, _ now: Instant) -> (isNew: Bool, isDue: Bool) {
+    /// Reports whether a read result is new, due for a retry, or back at the text in force after a failure.
+    private func notice(_ found: Result<String, any Error>, _ now: Instant) -> (
+        isNew: Bool, isDue: Bool, isReverted: Bool
+    ) {
         let seen: String
         switch found {
         case .success(let text): seen = text
@@ -111,9 +116,10 @@ final class ReloadedFile: Sendable {
         }
         return self.state.withLock { state in
             let isNew = seen != state.seen && seen != state.inForce
+            let isReverted = seen != state.seen && seen == state.inForce
             if seen == state.inForce { state.retry = nil }
             state.seen = seen
-            return (isNew, state.retry.map { $0 <= now } ?? false)
+            return (isNew, state.retry.map { $0 <= now } ?? false, isReverted)
         }
     }
 
