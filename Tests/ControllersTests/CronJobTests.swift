@@ -180,6 +180,21 @@ struct CronJobTests {
         #expect(simulation.events == ["SuccessfulCreate: Created job tick-\(1_700_000_060 / 60)"])
     }
 
+    @Test func aRunWhoseNameIsTakenDoesNotCountAsScheduled() throws {
+        let cron = try #require(self.simulation().world.get(BatchV1.CronJob.self, self.key))
+        var simulation = Simulation([CronJobController()])
+        simulation.create(cron)
+        simulation.create(
+            BatchV1.Job {
+                $0.metadata.namespace = "default"
+                $0.metadata.name = "tick-\(1_700_000_060 / 60)"
+            }
+        )
+        simulation.advance(by: .seconds(60))
+        simulation.settle()
+        #expect(simulation.world.get(BatchV1.CronJob.self, self.key)?.status == BatchV1.CronJobStatus())
+    }
+
     @Test func whatWasMissedIsMadeUpForOnce() {
         var simulation = self.simulation()
         simulation.advance(by: .seconds(3600))

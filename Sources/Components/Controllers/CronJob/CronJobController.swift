@@ -35,7 +35,7 @@ package struct CronJobController: Controller {
         if let offset = Self.offset(zone) {
             // Runs that fall due while the CronJob is suspended are skipped.
             if !(cron.spec.suspend ?? false) {
-                self.run(&updated, jobs: jobs, schedule: schedule, offset: offset, into: &result, now: now)
+                self.run(&updated, jobs: jobs, in: world, schedule: schedule, offset: offset, into: &result, now: now)
             }
         } else {
             let name = zone ?? ""
@@ -49,6 +49,7 @@ package struct CronJobController: Controller {
     private func run(
         _ cron: inout BatchV1.CronJob,
         jobs: [BatchV1.Job],
+        in world: borrowing World,
         schedule: CronSchedule?,
         offset: (Instant) -> Duration,
         into result: inout Reconciliation,
@@ -75,6 +76,10 @@ package struct CronJobController: Controller {
         let name = Self.jobName(of: cron, dueSeconds: due.secondsSinceEpoch)
         guard !jobs.contains(where: { $0.metadata.name == name }) else {
             cron.status.lastScheduleTime = MetaV1.Time(due)
+            return
+        }
+        // Somebody else's Job has that name, so this run does not take place.
+        guard world.get(BatchV1.Job.self, ObjectKey(namespace: cron.metadata.namespace, name: name)) == nil else {
             return
         }
         let running = jobs.filter { job in cron.status.active.contains { $0.uid == job.metadata.uid } }
