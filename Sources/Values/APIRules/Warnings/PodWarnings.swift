@@ -2,8 +2,6 @@ internal import KubernetesAPI
 
 /// Warnings for pods and pod templates.
 enum PodWarnings {
-    private static let seccomp = "seccomp.security.alpha.kubernetes.io/pod"
-    private static let containerSeccomp = "container.seccomp.security.alpha.kubernetes.io/"
     private static let useSeccompField = #"non-functional in v1.27+; use the "seccompProfile" field instead"#
     private static let noSelector = "a null labelSelector results in matching no pod"
     /// The resources that are counted in whole bytes.
@@ -35,12 +33,12 @@ enum PodWarnings {
         for name in Self.bytes {
             warnings += VolumeWarnings.fraction(spec.overhead, name: name, at: place.child("overhead"))
         }
-        if spec.securityContext?.seccompProfile == nil, annotations[Self.seccomp] != nil {
-            warnings.append("\(notes.key(Self.seccomp)): \(Self.useSeccompField)")
+        if spec.securityContext?.seccompProfile == nil, annotations[PodAnnotationRules.seccomp] != nil {
+            warnings.append("\(notes.key(PodAnnotationRules.seccomp)): \(Self.useSeccompField)")
         }
         let containers = spec.containers(at: place)
         for (container, place) in containers {
-            let seccomp = Self.containerSeccomp + container.name
+            let seccomp = PodAnnotationRules.containerSeccompPrefix + container.name
             if container.securityContext?.seccompProfile == nil, annotations[seccomp] != nil {
                 warnings.append("\(notes.key(seccomp)): \(Self.useSeccompField)")
             }

@@ -1,3 +1,4 @@
+internal import APIRules
 internal import Core
 internal import KubernetesAPI
 
@@ -5,7 +6,7 @@ internal import KubernetesAPI
 struct PodBinding: Sendable {
     let service: ResourceService
 
-    /// Admits a Binding and applies it. As in Kubernetes, its labels and annotations are copied without validation.
+    /// Admits a Binding and applies it. Its labels and annotations are copied to the pod.
     func bind(_ asked: CoreV1.Binding, _ call: ResourceCall) async throws {
         let binding = try await self.service.admitted(asked, call, isDryRun: call.isDryRun())
         let name = binding.metadata.name
@@ -13,25 +14,7 @@ struct PodBinding: Sendable {
         guard name == call.name else {
             throw StatusError.badRequest("name in URL does not match name in Binding object")
         }
-        guard !binding.target.name.isEmpty else {
-            throw StatusError.invalid(
-                GroupKind(group: "", kind: "Binding"),
-                name,
-                [.required("target.name")]
-            )
-        }
-        guard ["", "Node"].contains(binding.target.kind) else {
-            throw StatusError.invalid(
-                GroupKind(group: "", kind: "Binding"),
-                name,
-                [.notSupported("target.kind", binding.target.kind, ["Node", ""])]
-            )
-        }
-        let problems = NameRules.dnsSubdomain(binding.target.name)
-        guard problems.isEmpty else {
-            let errors = problems.map { FieldError.invalid("target.name", binding.target.name, $0) }
-            throw StatusError.invalid(GroupKind(group: "", kind: "Binding"), name, errors)
-        }
+        try Self.check(PodBindingRules.errors(binding), name: name)
         let podCall = try self.service.internalCall(
             CoreV1.Pod.self,
             namespace: call.namespace,
@@ -44,8 +27,16 @@ struct PodBinding: Sendable {
                 try podCall.requireUID(binding.metadata.uid, stored: object.objectMeta.uid)
                 let version = binding.metadata.resourceVersion
                 try podCall.require("ResourceVersion", version, stored: object.objectMeta.resourceVersion)
-                return .write(try self.assign(CoreV1.Pod(underlying: object), by: binding, name: name).underlying)
+                let old = CoreV1.Pod(underlying: object)
+                let pod = try self.assign(old, by: binding, name: name)
+                // Kubernetes names no object in this error.
+                try Self.check(PodBindingRules.errors(ofBound: pod, from: old), name: "")
+                return .write(pod.underlying)
             }
+    }
+
+    private static func check(_ errors: [FieldError], name: String) throws {
+        guard errors.isEmpty else { throw StatusError.invalid(GroupKind(group: "", kind: "Binding"), name, errors) }
     }
 
     private func assign(_ pod: CoreV1.Pod, by binding: CoreV1.Binding, name: String) throws -> CoreV1.Pod {
