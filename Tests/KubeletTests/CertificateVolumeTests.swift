@@ -98,13 +98,25 @@ struct CertificateVolumeTests {
         }
     }
 
-    @Test func aPodMayHave32TrustBundles() async throws {
-        try await TestRuntime.run(GRPCRouter()) { tools in
-            let sources = Array(repeating: CoreV1.VolumeProjection { $0.clusterTrustBundle = .init() }, count: 33)
-            let pod = makePod("c").mounting("v", CoreV1.VolumeSource { $0.projected = .init { $0.sources = sources } })
-            let result = await Self.operation(on: pod, tools).mount(pod.spec.volumesToMount[0])
-            let error = #expect(throws: OperationError.self) { try result.get() }
-            #expect(error?.description.hasSuffix("the pod has 33 clusterTrustBundle sources, and may have 32") == true)
+    @Test(arguments: [
+        (256, "matched zero ClusterTrustBundles"),
+        (257, "the pod has 257 clusterTrustBundle sources, and may have 256"),
+    ])
+    func aPodMayHave256TrustBundles(count: Int, text: String) async throws {
+        try await Scratch.awaiting { root in
+            try await TestRuntime.run(GRPCRouter(), rootDirectory: root) { tools in
+                let sources = Array(
+                    repeating: CoreV1.VolumeProjection { $0.clusterTrustBundle = .init() },
+                    count: count
+                )
+                let pod = makePod("c").mounting(
+                    "v",
+                    CoreV1.VolumeSource { $0.projected = .init { $0.sources = sources } }
+                )
+                let result = await Self.operation(on: pod, tools).mount(pod.spec.volumesToMount[0])
+                let error = #expect(throws: OperationError.self) { try result.get() }
+                #expect(error?.description.hasSuffix(text) == true)
+            }
         }
     }
 

@@ -9,6 +9,8 @@ internal import Synchronization
 extension PodOperation {
     /// The time that a mount waits for signers, so that a prompt one causes no `FailedMount` event.
     private static let signerTimeout = Duration.seconds(5)
+    /// The most certificates of one pod.
+    private static let certificatesMax = 32
     /// The longest time between two reports of a certificate that a mounted volume cannot get.
     private static let reportInterval = Duration.seconds(120)
 
@@ -44,7 +46,7 @@ extension PodOperation {
 
     /// Takes the steps that are due for a volume's certificates, and returns their states.
     private func certificates(of volume: CoreV1.Volume) async throws -> [PodCertificate] {
-        let sources = try self.limitedSources(of: volume, named: "podCertificate", \.podCertificate)
+        let sources = try self.sources(of: volume, named: "podCertificate", max: Self.certificatesMax, \.podCertificate)
         guard !sources.isEmpty else { return [] }
         let clock = self.context.clock
         // A volume has one mount at a time, so nobody else changes these meanwhile.

@@ -16,8 +16,8 @@ extension PodOperation {
     private static let republishInterval = Duration.seconds(60)
     /// The time that a mount waits for the report of the node's status.
     private static let reportTimeout = Duration.seconds(15)
-    /// The most certificates of one pod, and the most trust bundles. Their work is done outside the pod's cgroup.
-    private static let sourcesMax = 32
+    /// The most trust bundle sources of one pod. Kubernetes' conformance suite mounts 150.
+    private static let trustBundlesMax = 256
 
     /// True if none of the pod's containers has run yet.
     private var isFirst: Bool { self.snapshot.observation.sandboxes.isEmpty }
@@ -110,7 +110,12 @@ extension PodOperation {
     /// Writes a configMap, secret, downwardAPI or projected volume.
     /// - Returns: the time at which it must be refreshed, if any.
     private func mountObjects(_ volume: CoreV1.Volume) async throws -> Instant? {
-        let bundles = try self.limitedSources(of: volume, named: "clusterTrustBundle", \.clusterTrustBundle)
+        let bundles = try self.sources(
+            of: volume,
+            named: "clusterTrustBundle",
+            max: Self.trustBundlesMax,
+            \.clusterTrustBundle
+        )
         let certificates = try await self.certificateFiles(of: volume)
         let references = try await self.references(ReferencedObjects.volumes([volume]), withServices: false)
         var builder = PayloadBuilder(fields: self.fields, references: references)
@@ -137,10 +142,11 @@ extension PodOperation {
     }
 
     /// Returns a projected volume's sources of one kind.
-    /// - Throws: if it has any, and the pod has too many of them.
-    func limitedSources<Source>(
+    /// - Throws: if it has any, and the pod has more than `max`. Their work is done outside the pod's cgroup.
+    func sources<Source>(
         of volume: CoreV1.Volume,
         named name: String,
+        max: Int,
         _ kind: (CoreV1.VolumeProjection) -> Source?
     ) throws(OperationError) -> [Source] {
         func sources(of volume: CoreV1.Volume) -> [Source] {
@@ -148,8 +154,8 @@ extension PodOperation {
         }
         let own = sources(of: volume)
         let count = own.isEmpty ? 0 : self.pod.spec.volumes.flatMap(sources).count
-        guard count <= Self.sourcesMax else {
-            throw OperationError("the pod has \(count) \(name) sources, and may have \(Self.sourcesMax)")
+        guard count <= max else {
+            throw OperationError("the pod has \(count) \(name) sources, and may have \(max)")
         }
         return own
     }
