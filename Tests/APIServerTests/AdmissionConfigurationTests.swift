@@ -64,7 +64,11 @@ struct AdmissionConfigurationTests {
                 "{name: AlwaysPullImages}",
                 #"plugins[0].name: admission plugin "AlwaysPullImages" takes no configuration"#
             ),
-            ("{name: ValidatingAdmissionPolicies}", "is unknown; did you mean ValidatingAdmissionPolicy?"),
+            (
+                "{name: ValidatingAdmissionPolicies}",
+                #"plugins[0].name: admission plugin "ValidatingAdmissionPolicies" is unknown; "#
+                    + "did you mean ValidatingAdmissionPolicy?"
+            ),
             (
                 limits + "{type: Pod, qps: 1, burst: 1}]}}",
                 #"limits[0].type: Unsupported value: "Pod": supported values: "Namespace", "Server", "#
