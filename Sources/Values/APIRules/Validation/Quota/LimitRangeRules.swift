@@ -104,9 +104,8 @@ enum LimitRangeRules {
             let detail = "default value \(standard) is greater than max value \(max)"
             errors.append(.invalid(path.child("default").key(name), max.description, detail))
         }
-        if let ratio = limit.maxLimitRequestRatio[name]?.amount, ratio < Quantity(1) {
-            let place = path.child("maxLimitRequestRatio").key(name)
-            errors.append(.invalid(place, ratio.description, "ratio \(ratio) is less than 1"))
+        if let ratio = limit.maxLimitRequestRatio[name]?.amount {
+            errors += Self.errors(inRatio: ratio, min: min, max: max, path.child("maxLimitRequestRatio").key(name))
         }
         let isShared = !name.contains("/") && !name.hasPrefix("hugepages-")
         if !isShared, let standard, let request, standard != request {
@@ -114,5 +113,28 @@ enum LimitRangeRules {
             errors.append(.invalid(path.child("defaultRequest").key(name), request.description, detail))
         }
         return errors
+    }
+
+    private static func errors(inRatio ratio: Quantity, min: Quantity?, max: Quantity?, _ path: FieldPath)
+        -> [FieldError]
+    {
+        var details = ratio < Quantity(1) ? ["is less than 1"] : []
+        if let min, let max {
+            // Kubernetes compares thousandths, unless an amount is too large for that.
+            let isFine = [ratio, min, max].allSatisfy { $0.value < Int64.max / 1000 }
+            func number(_ amount: Quantity) -> Double { Double(isFine ? amount.milliValue : amount.value) }
+            let widest = number(max) / number(min)
+            if number(ratio) / (isFine ? 1000 : 1) > widest {
+                details.append("is greater than max/min = \(Self.sixDecimals(widest))")
+            }
+        }
+        return details.map { .invalid(path, ratio.description, "ratio \(ratio) \($0)") }
+    }
+
+    /// Prints a quotient of two amounts as Go's `%f` does. Of those that are not finite, a ratio can exceed only one.
+    private static func sixDecimals(_ quotient: Double) -> String {
+        guard let millionths = Int128(exactly: (abs(quotient) * 1e6).rounded()) else { return "-Inf" }
+        let decimals = String(1_000_000 + millionths % 1_000_000).dropFirst()
+        return "\(quotient.sign == .minus ? "-" : "")\(millionths / 1_000_000).\(decimals)"
     }
 }
