@@ -16,7 +16,8 @@ package enum InstalledNode {
     }
 
     private static func read(_ directory: String) throws -> ClusterOptions {
-        let last = DirectoryMarker.read(in: directory)?.record ?? NodeRecord()
+        var last = DirectoryMarker.read(in: directory)?.record ?? NodeRecord()
+        SavedSettings(dataDirectory: directory).appliedFile.markOrigins(in: &last.settings)
         if last.settings[\.$stateDirectory] != nil, let options = try? ClusterOptions(last) { return options }
         // The next start writes a marker anew that is lost or damaged. Until then, the saved settings stand in.
         if case var saved = SavedSettings(dataDirectory: directory).record, !saved.isEmpty {

@@ -28,6 +28,15 @@ package struct SavedSettings: Sendable {
             let json: JSONValue = ["path": self.path.map(JSONValue.string) ?? .null, "settings": self.settings.stored]
             return json.encodedLine
         }
+
+        /// Names the file as the origin of the values that it has supplied, so that messages lead there. A record
+        /// keeps no origins.
+        func markOrigins(in document: inout NodeDocument) {
+            guard let path = self.path else { return }
+            for setting in self.settings.entries.keys where document.agrees(with: self.settings, on: setting) {
+                document.entries[setting]?.origin = .file(path, line: nil)
+            }
+        }
     }
 
     /// The result of reading the settings.
