@@ -127,7 +127,7 @@ struct KubeletFlagsTests {
         #expect(configuration.unverifiedImages == ["busybox", "host:5000/*"])
         #expect(configuration.evictionThresholds.count == EvictionThreshold.defaults.count)
         #expect(configuration.evictionThresholds != EvictionThreshold.defaults)
-        let isUnified = CgroupLayout(try LinuxSystemCalls().mountTable()).isUnified
+        let isUnified = try CgroupLayout.current().isUnified
         #expect(((try? Self.settings([], file: file + "\nfailCgroupV1: true")) != nil) == isUnified)
     }
 

@@ -11,7 +11,7 @@ import Wire
 
 /// Control groups of pods, in the kernel.
 @Suite(.isolatedRoot, .serialized) struct CgroupTests {
-    private static let layout = (try? LinuxSystemCalls().mountTable()).map(CgroupLayout.init)
+    private static let layout = try? CgroupLayout.current()
 
     /// The files of a group that say something else than was set.
     private static func differences(_ settings: CgroupSettings, _ group: CgroupName) throws -> [String] {

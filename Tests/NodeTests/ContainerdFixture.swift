@@ -110,7 +110,7 @@ struct ContainerdFixture: CRIFixture {
         await self.http.shutdown()
         try LinuxSystemCalls().kill(pid: self.pid, signal: Signal.terminate)
         _ = try Child.wait(pid: self.pid)
-        let groups = CgroupLayout(try LinuxSystemCalls().mountTable()).directories(self.cgroupParent)
+        let groups = try CgroupLayout.current().directories(self.cgroupParent)
         for group in groups { try LinuxSystemCalls().removeCgroup(group) }
         self.directory.remove()
     }

@@ -13,7 +13,7 @@ import Wire
     private static func manager(_ kubelet: KubeletFixture) throws -> EvictionManager {
         EvictionManager(
             context: kubelet.context,
-            cgroups: CgroupLayout(try LinuxSystemCalls().mountTable()),
+            cgroups: try CgroupLayout.current(),
             pressure: kubelet.pressure,
             pods: kubelet.pods,
             images: ImageCollector(context: kubelet.context, pods: kubelet.pods, pulls: nil),

@@ -47,7 +47,7 @@ extension Manifest {
         }
         let isServingBundle =
             self.resource.objectPrefix == "clustertrustbundle.certificates.k8s.io"
-            && self.json["spec"]?["signerName"]?.string == CertificatesV1.ClusterTrustBundle.servingSigner
+            && CertificatesV1.ClusterTrustBundle(viewing: self.json).isOfServingSigner
         return isServingBundle || self.title == "configmap/kube-root-ca.crt"
     }
 

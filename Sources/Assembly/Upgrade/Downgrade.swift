@@ -28,7 +28,6 @@ package struct Downgrade: Sendable {
         Addition(feature: .draDeviceTaintRules, minor: 37, gates: [.draDeviceTaintRules]),
         Addition(feature: .podCertificateRequest, minor: 37, gates: []),
     ]
-    private static let pageSize = 500
 
     private let minor: Int
     private let lost: [Addition]
@@ -54,19 +53,15 @@ package struct Downgrade: Sendable {
     package func blockers(asking client: KubernetesClient, onlyOn node: String? = nil) async throws -> [String] {
         var users: [Feature: [String]] = [:]
         for resource in self.resources where node == nil || resource.schema == CoreV1.Pod.schema {
-            var options = ListOptions(fieldSelector: node.map { "spec.nodeName=\($0)" } ?? "", limit: Self.pageSize)
+            let selector = node.map { "spec.nodeName=\($0)" } ?? ""
+            let scope = InformerScope(resource.groupVersionResource, fieldSelector: selector)
+            let feed = ObjectFeed(scope, pageSize: ObjectFeed<Void>.smallPageSize, client: client) {
+                (key: ObjectKey(ObjectMetadata.of($0)), features: self.lostFeatures(of: $0, resource))
+            }
             do {
-                repeat {
-                    let page = try await client.list(resource.groupVersionResource, namespace: nil, options)
-                    for object in page.items {
-                        let metadata = ObjectMetadata.of(object)
-                        let name = [metadata.namespace, metadata.name].filter { !$0.isEmpty }
-                        for feature in self.lostFeatures(of: object, resource) {
-                            users[feature, default: []].append("\(resource.kind) \(name.joined(separator: "/"))")
-                        }
-                    }
-                    options.continueToken = page.continueToken
-                } while !options.continueToken.isEmpty
+                for (key, features) in try await feed.list().items {
+                    for feature in features { users[feature, default: []].append("\(resource.kind) \(key)") }
+                }
             } catch let error as StatusError where error.isNotFound {
                 // The kind's gate is off, so nothing changes for its objects.
             }
@@ -81,8 +76,7 @@ package struct Downgrade: Sendable {
         let isOwned = owners.contains { owner in
             self.resources.contains { $0.apiVersion == owner.apiVersion && $0.kind == owner.kind }
         }
-        typealias Bundle = CertificatesV1.ClusterTrustBundle
-        let isServingBundle = object.as(Bundle.self)?.spec.signerName == Bundle.servingSigner
+        let isServingBundle = object.as(CertificatesV1.ClusterTrustBundle.self)?.isOfServingSigner == true
         guard !isOwned || object.schema == CoreV1.Pod.schema, !isServingBundle else { return [] }
         return self.lost.map(\.feature).filter { $0 == resource.feature || Self.has($0, in: .message(object)) }
     }

@@ -101,19 +101,16 @@ extension Investigation {
 
     /// Returns a sentence that names the objects whose taints keep claims away from devices; empty if there are none.
     private func taintHint() async -> String {
-        func repels(_ taint: ResourceV1.DeviceTaint?) -> Bool {
-            taint?.effect == .noSchedule || taint?.effect == .noExecute
-        }
         let slices = await self.servedObjects("resourceslices").map { ResourceV1.ResourceSlice(viewing: $0.json) }
         let rules = await self.servedObjects("devicetaintrules").map { ResourceV1.DeviceTaintRule(viewing: $0.json) }
         let tainting = rules.filter { rule in
             slices.lazy.map(\.spec).contains { slice in
                 slice.devices.contains {
-                    repels(rule.taint(driver: slice.driver, pool: slice.pool.name, device: $0.name))
+                    rule.taint(driver: slice.driver, pool: slice.pool.name, device: $0.name)?.repels == true
                 }
             }
         }
-        let tainted = slices.filter { $0.spec.devices.flatMap(\.taints).contains(where: repels) }
+        let tainted = slices.filter { $0.spec.devices.flatMap(\.taints).contains(where: \.repels) }
         let titles = tainting.map { Manifest($0).shortTitle } + tainted.map { Manifest($0).shortTitle }
         return titles.isEmpty ? "" : ". The cause may be the device taints of \(titles.abridged)"
     }

@@ -68,7 +68,7 @@ package final class Kubelet: Sendable {
         node.crashBackOffMax = configuration.crashBackOffMax
         node.features = configuration.features
         node.throttlePaths = MachineFacts.throttlePaths()
-        let isUnified = CgroupLayout(try LinuxSystemCalls().mountTable()).isUnified
+        let isUnified = try CgroupLayout.current().isUnified
         node.killsContainersWhole = !configuration.killsSingleProcessForMemory && isUnified
         node.podSwapBytes = configuration.swapBehavior == .limited ? machine.swapBytes : 0
         node.limitsSwap = machine.swapBytes > 0 && MachineFacts.hasSwapController

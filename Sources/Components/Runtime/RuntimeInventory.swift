@@ -21,7 +21,7 @@ package struct RuntimeInventory: Sendable {
     /// Reads the records, and leaves out those that are damaged.
     package init(recordsOf configuration: RuntimeConfiguration) {
         let paths = RuntimePaths(configuration)
-        let cgroups = (try? LinuxSystemCalls().mountTable()).map(CgroupLayout.init)
+        let cgroups = try? CgroupLayout.current()
         for id in (try? Files.names(in: paths.sandboxRecords)) ?? [] {
             guard var record = try? JSONFile.read(SandboxRecord.self, at: paths.sandboxRecord(id)) else { continue }
             if !Files.exists(paths.sandbox(id)) { record.isReady = false }

@@ -17,7 +17,7 @@ struct OCIRuntime: Equatable {
 
     /// True on a node without root to which no cgroup is delegated. Unlike runc, crun has to be told.
     static let lacksCgroups =
-        UserNamespace.current != nil && (try? LinuxSystemCalls().mountTable()).map(CgroupLayout.init)?.isEmpty == true
+        UserNamespace.current != nil && (try? CgroupLayout.current())?.isEmpty == true
 
     /// Finds the program; a name without a slash is looked up in the usual directories.
     init(_ options: ShimOptions, namespace: String) throws(TaskError) {

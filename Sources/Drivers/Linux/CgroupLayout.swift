@@ -43,6 +43,9 @@ package struct CgroupLayout: Hashable, Sendable {
         self.init(mode: mode, unified: unified, controllers: controllers)
     }
 
+    /// Returns the layout that this process sees. Throws `SyscallError` if the mount table cannot be read.
+    package static func current() throws -> CgroupLayout { CgroupLayout(try LinuxSystemCalls().mountTable()) }
+
     /// True if the controllers are in the unified (cgroup v2) hierarchy.
     package var isUnified: Bool { self.mode == .unified }
 

@@ -66,7 +66,7 @@ struct FootprintBenchCommand: AsyncParsableCommand {
     /// Measures the time from a pod's creation until it runs. With systemd's driver it should take at most 110 %.
     private func podStarts(by program: String) async throws -> [Reading] {
         var readings: [Reading] = []
-        let mode = CgroupLayout(try LinuxSystemCalls().mountTable()).mode.rawValue
+        let mode = try CgroupLayout.current().mode.rawValue
         for driver in UnitManager.system == nil ? ["cgroupfs"] : ["cgroupfs", "systemd"] {
             let cluster = try BenchCluster(program: program)
             let samples = try await withCleanup(cluster.remove) {

@@ -45,7 +45,7 @@ struct ResizeLatency {
 
     /// Finds the file with the CFS quota of the pod's container, whatever the cgroup driver and version.
     private static func quotaFile(of pod: CoreV1.Pod) throws -> String {
-        let layout = CgroupLayout(try LinuxSystemCalls().mountTable())
+        let layout = try CgroupLayout.current()
         let id = pod.status.containerStatuses.first?.containerID.split(separator: "/").last.map(String.init)
         var open = [layout.directory("/", controller: "cpu")].compactMap { $0 }
         while let id, let directory = open.popLast() {

@@ -20,7 +20,7 @@ package enum KernelRequirements {
 
     /// The cgroup controllers for containers' limits that this machine lacks.
     package static var missingControllers: [String] {
-        guard let cgroups = (try? LinuxSystemCalls().mountTable()).map(CgroupLayout.init) else { return [] }
+        guard let cgroups = try? CgroupLayout.current() else { return [] }
         return ["memory", "cpu", "pids"].filter { !cgroups.has(controller: $0) }
     }
 

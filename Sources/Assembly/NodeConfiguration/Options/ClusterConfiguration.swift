@@ -218,7 +218,7 @@ package struct ClusterConfiguration: Sendable {
         if self.settings[\.kubelet.$memoryReservationPolicy] == .tiered {
             settings.append(NodeSettings.descriptor(\.kubelet.$memoryReservationPolicy))
         }
-        guard !settings.isEmpty, (try? CgroupLayout(LinuxSystemCalls().mountTable()))?.isUnified == false else {
+        guard !settings.isEmpty, (try? CgroupLayout.current())?.isUnified == false else {
             return []
         }
         return settings.map { "\($0.key) has no effect, because this machine has cgroup v1." }

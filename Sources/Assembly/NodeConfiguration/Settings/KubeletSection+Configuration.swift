@@ -185,7 +185,7 @@ extension KubeletSection {
     }
 
     private func applyResources(to configuration: inout Kubelet.Configuration) throws {
-        if self.failCgroupV1, !CgroupLayout(try LinuxSystemCalls().mountTable()).isUnified {
+        if self.failCgroupV1, try !CgroupLayout.current().isUnified {
             throw self.$failCgroupV1.error("is set, and this machine has cgroup v1: set it to false")
         }
         configuration.cgroupDriver = self.cgroupDriver ?? .cgroupfs

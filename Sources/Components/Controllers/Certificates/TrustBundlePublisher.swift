@@ -33,7 +33,7 @@ package struct TrustBundlePublisher: Controller {
     }
 
     package func reconcile(_ key: ObjectKey, _ world: borrowing World, now: Instant) -> Reconciliation {
-        let bundles = world.list(Bundle.self).filter { $0.spec.signerName == Bundle.servingSigner }
+        let bundles = world.list(Bundle.self).filter(\.isOfServingSigner)
         guard var present = bundles.first(where: { $0.metadata.name == self.wanted.metadata.name }) else {
             return Reconciliation([.create(self.wanted).tolerating(.alreadyExists)])
         }

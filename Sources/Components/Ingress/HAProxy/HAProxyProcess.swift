@@ -256,7 +256,7 @@ package struct HAProxyProcess: Sendable {
 
     /// Creates HAProxy's cgroups where that is possible, and returns their directories.
     private func makeGroups() -> [String] {
-        guard let cgroup = self.cgroup, let layout = (try? LinuxSystemCalls().mountTable()).map(CgroupLayout.init)
+        guard let cgroup = self.cgroup, let layout = try? CgroupLayout.current()
         else { return [] }
         let directories = ["cpu", "memory", "pids", "name=systemd"].compactMap {
             layout.directory(cgroup, controller: $0)

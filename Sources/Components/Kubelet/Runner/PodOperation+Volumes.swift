@@ -153,7 +153,9 @@ extension PodOperation {
             volume.volumeSource.projected?.sources.compactMap(kind) ?? []
         }
         let own = sources(of: volume)
-        let count = own.isEmpty ? 0 : self.pod.spec.volumes.flatMap(sources).count
+        // A pod's volumes cannot change, so a refresh need not count them again.
+        guard !own.isEmpty, self.shared.volumes.withLock({ $0[volume.name] == nil }) else { return own }
+        let count = self.pod.spec.volumes.flatMap(sources).count
         guard count <= max else {
             throw OperationError("the pod has \(count) \(name) sources, and may have \(max)")
         }

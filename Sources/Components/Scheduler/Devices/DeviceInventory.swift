@@ -51,8 +51,7 @@ final class DeviceInventory {
             $0.taint(driver: id.pool.driver, pool: id.pool.name, device: id.name)
         }
         return (device.spec.taints + added).allSatisfy { taint in
-            let repels = taint.effect == "NoSchedule" || taint.effect == "NoExecute"
-            return !repels || tolerations.contains { $0.tolerates(taint) }
+            !taint.repels || tolerations.contains { $0.tolerates(taint) }
         }
     }
 }

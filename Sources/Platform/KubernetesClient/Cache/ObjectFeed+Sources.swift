@@ -1,7 +1,7 @@
 /// The requests and encodings that a feed can read.
 extension ObjectFeed {
     /// The page size of the feeds of whole resources, which never hold more than a page of whole objects.
-    static var smallPageSize: Int { 500 }
+    package static var smallPageSize: Int { 500 }
 
     /// A feed of a scope, which is listed in pages of `pageSize` objects, or at once if that is 0.
     /// - Parameter transform: trims each object as it arrives.

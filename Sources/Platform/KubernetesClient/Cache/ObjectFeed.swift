@@ -85,7 +85,9 @@ package struct ObjectFeed<Digest: Sendable>: Sendable {
         return options
     }
 
-    func list() async throws -> ObjectList<Digest> {
+    /// Lists the collection once, page by page.
+    /// - Throws: the first failure of a request.
+    package func list() async throws -> ObjectList<Digest> {
         var options = ListOptions(labelSelector: self.scope.labelSelector, fieldSelector: self.scope.fieldSelector)
         options.limit = self.pageSize
         var list = try await self.page(options)

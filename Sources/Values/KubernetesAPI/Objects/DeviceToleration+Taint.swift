@@ -9,6 +9,11 @@ extension ResourceV1.DeviceToleration {
     }
 }
 
+extension ResourceV1.DeviceTaint {
+    /// True if the taint keeps the claims that do not tolerate it off its device.
+    package var repels: Bool { self.effect == .noSchedule || self.effect == .noExecute }
+}
+
 extension ResourceV1.DeviceTaintRule {
     /// The taint that the rule puts on a device; nil if it does not select it. Without a selector it selects none.
     package func taint(driver: String, pool: String, device: String) -> ResourceV1.DeviceTaint? {

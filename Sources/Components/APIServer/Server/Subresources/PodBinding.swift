@@ -29,8 +29,16 @@ struct PodBinding: Sendable {
                 try podCall.require("ResourceVersion", version, stored: object.objectMeta.resourceVersion)
                 let old = CoreV1.Pod(underlying: object)
                 let pod = try self.assign(old, by: binding, name: name)
-                // Kubernetes names no object in this error.
-                try Self.check(PodBindingRules.errors(ofBound: pod, from: old), name: "")
+                if pod.metadata.annotations != old.metadata.annotations {
+                    let errors = Validation.update(
+                        pod.underlying,
+                        from: object,
+                        podCall.definition,
+                        subresource: "binding"
+                    )
+                    // Kubernetes names no object in this error.
+                    try Self.check(errors, name: "")
+                }
                 return .write(pod.underlying)
             }
     }

@@ -26,6 +26,16 @@ final class ReloadedFile: Sendable {
         var tally = Tally()
     }
 
+    /// The meaning of a look at the file.
+    private enum Change {
+        case none
+        case new
+        /// The text has failed for a transient reason, and its pause is over.
+        case dueAgain
+        /// The text in force is back after a failure.
+        case reverted
+    }
+
     /// The poll interval: a revocation must take effect within a second.
     private static let interval = Duration.milliseconds(500)
     private static let retryPause = Duration.seconds(10)
@@ -77,11 +87,11 @@ final class ReloadedFile: Sendable {
     func check(_ logger: Logger, _ apply: (String) async throws -> Void) async {
         let found = Result { try self.read(self.path) }
         let now = self.clock.now()
-        let (isNew, isDue, isReverted) = self.notice(found, self.clock.steady())
-        if isReverted {
+        let change = self.notice(found, self.clock.steady())
+        if change == .reverted {
             logger.notice("configuration file is as it was before the error", metadata: [LogKey.path: "\(self.path)"])
         }
-        guard isNew || isDue else { return }
+        guard change == .new || change == .dueAgain else { return }
         do {
             let text = try found.get()
             try await apply(text)
@@ -99,27 +109,24 @@ final class ReloadedFile: Sendable {
                 state.tally.failures += 1
                 state.tally.lastFailure = now
             }
-            guard isNew else { return }
+            guard change == .new else { return }
             let metadata: Logger.Metadata = [LogKey.path: "\(self.path)", LogKey.error: "\(error)"]
             logger.error("failed to reload configuration file", metadata: metadata)
         }
     }
 
-    /// Reports whether a read result is new, due for a retry, or back at the text in force after a failure.
-    private func notice(_ found: Result<String, any Error>, _ now: Instant) -> (
-        isNew: Bool, isDue: Bool, isReverted: Bool
-    ) {
+    /// Records the result of a read, and compares it with the one before.
+    private func notice(_ found: Result<String, any Error>, _ now: Instant) -> Change {
         let seen: String
         switch found {
         case .success(let text): seen = text
         case .failure(let error): seen = "\(error)"
         }
         return self.state.withLock { state in
-            let isNew = seen != state.seen && seen != state.inForce
-            let isReverted = seen != state.seen && seen == state.inForce
             if seen == state.inForce { state.retry = nil }
+            guard seen != state.seen else { return state.retry.map { $0 <= now } == true ? .dueAgain : .none }
             state.seen = seen
-            return (isNew, state.retry.map { $0 <= now } ?? false, isReverted)
+            return seen == state.inForce ? .reverted : .new
         }
     }
 
